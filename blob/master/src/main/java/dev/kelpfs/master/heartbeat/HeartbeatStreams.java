@@ -10,7 +10,7 @@ import dev.kelpfs.wire.master.HeartbeatResponse;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
 
 /** Opens and closes heartbeat streams. Safe for all threads. */
 public final class HeartbeatStreams implements AutoCloseable {
@@ -20,7 +20,8 @@ public final class HeartbeatStreams implements AutoCloseable {
     private final VolumeIds volumeIds;
     private final MasterMetrics metrics;
     private final HeartbeatResponse settings;
-    private final Set<HeartbeatStreamHandler> open = ConcurrentHashMap.newKeySet();
+    /** In the order of arrival: an order by identity hash would differ between two simulations of one seed. */
+    private final Set<HeartbeatStreamHandler> open = new CopyOnWriteArraySet<>();
 
     public HeartbeatStreams(
             LeadershipStatus leadership, LiveTopology topology, FileKeys keys, VolumeIds volumeIds, MasterMetrics metrics,

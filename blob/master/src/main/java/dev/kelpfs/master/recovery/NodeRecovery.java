@@ -11,7 +11,7 @@ import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.ExecutorService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,7 +44,8 @@ public final class NodeRecovery implements AutoCloseable {
     private final EarlyPings pings;
     private final Ticker ticker;
     private final ExecutorService threads;
-    private final Set<Thread> pingThreads = ConcurrentHashMap.newKeySet();
+    /** In the order of arrival: an order by identity hash would differ between two simulations of one seed. */
+    private final Set<Thread> pingThreads = new CopyOnWriteArraySet<>();
     private volatile boolean closed;
     /** Used only by the thread that calls {@link #begin}. */
     private FirstResponses firstResponses;

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.random.RandomGenerator;
 
 /**
@@ -37,7 +37,8 @@ public final class LocationSubscriptions implements AutoCloseable {
     private final LockRingNotifier lockRings;
     private final RandomGenerator random;
     private final Runnable onTooSlow;
-    private final Set<LocationSubscriber> subscribers = ConcurrentHashMap.newKeySet();
+    /** In the order of arrival: an order by identity hash would differ between two simulations of one seed. */
+    private final Set<LocationSubscriber> subscribers = new CopyOnWriteArraySet<>();
 
     /**
      * @param members the filers, brokers and S3 gateways that are connected, which this keeps up to date

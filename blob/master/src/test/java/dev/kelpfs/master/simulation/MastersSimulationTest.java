@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Test;
  */
 class MastersSimulationTest {
     private static final long SEEDS = 1000;
+    /** Threads that are woken in the order of their identity hashes show in one of some twenty clusters. */
+    private static final long REPEATED_SEEDS = 100;
 
     @Test
     void noInvariantIsBroken() {
@@ -31,7 +33,7 @@ class MastersSimulationTest {
 
     @Test
     void theSameSeedGivesTheSameRun() {
-        SeededRounds.runInTurn("MastersSimulationTest.same", 10, seed ->
+        SeededRounds.runInTurn("MastersSimulationTest.same", REPEATED_SEEDS, seed ->
                 assertThat(Simulation.run(seed)).isEqualTo(Simulation.run(new Seed(seed.value()))));
     }
 }

@@ -28,8 +28,9 @@ final class Simulation {
      * The result of a simulation.
      *
      * @param fingerprint hash of all events
+     * @param schedule hash of the order in which threads ran
      */
-    record Outcome(long fingerprint, long steps, int files, int placesGiven) {}
+    record Outcome(long fingerprint, long schedule, long steps, int files, int placesGiven) {}
 
     private final Seed seed;
     private final SplittableRandom random;
@@ -118,6 +119,6 @@ final class Simulation {
         time.runUntil(troubled + Recovery.LONGEST.toNanos(), () -> history.isIntact() && !recovery.isOver());
         if (!recovery.isOver()) history.isBroken("the cluster is whole again soon after trouble is over", recovery.missing());
         history.check();
-        return new Outcome(history.fingerprint(), time.steps(), world.files().count(), history.issued());
+        return new Outcome(history.fingerprint(), time.schedule(), time.steps(), world.files().count(), history.issued());
     }
 }

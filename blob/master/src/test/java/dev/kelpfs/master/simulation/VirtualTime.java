@@ -1,6 +1,8 @@
 package dev.kelpfs.master.simulation;
 
 import dev.kelpfs.testkit.Seed;
+import java.util.IdentityHashMap;
+import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.SplittableRandom;
@@ -40,10 +42,13 @@ final class VirtualTime {
 
     private final PriorityQueue<Timer> timers = new PriorityQueue<>();
     private final Queue<Ready> ready = new ConcurrentLinkedQueue<>();
+    /** Threads are numbered when they first run. A virtual thread always hands its scheduler the same continuation. */
+    private final Map<Runnable, Integer> threadNumbers = new IdentityHashMap<>();
     private final SplittableRandom order;
     private long nanos;
     private long timersMade;
     private long steps;
+    private long schedule;
     private final Thread driver = Thread.currentThread();
     private volatile boolean disturbed;
 
@@ -59,6 +64,11 @@ final class VirtualTime {
     /** Number of steps so far. */
     long steps() {
         return steps;
+    }
+
+    /** Hash of which thread was taken at which step. It differs also if another order of threads had no visible effect. */
+    long schedule() {
+        return schedule;
     }
 
     Timer after(long delayNanos, Runnable action) {
@@ -107,6 +117,7 @@ final class VirtualTime {
         Ready next = ready.poll();
         while (next != null) {
             steps++;
+            schedule = schedule * 31 + threadNumbers.computeIfAbsent(next.continuation, unused -> threadNumbers.size());
             // The order of ready threads is random, as in reality.
             if (!ready.isEmpty() && order.nextInt(4) == 0) ready.add(next);
             else next.life.goOn(next.continuation);
