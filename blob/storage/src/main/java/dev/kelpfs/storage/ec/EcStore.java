@@ -235,6 +235,19 @@ public final class EcStore implements AutoCloseable {
         for (int number : ShardBits.numbers(shardBits)) receiver.shard(number, ratio);
     }
 
+    /**
+     * Adds the deletions that another server has recorded to a volume, unless that is unmounted meanwhile.
+     *
+     * @throws IOException if they cannot be copied, or the disk failed
+     */
+    public void receiveDeletions(EcVolume volume, EcFileSource source) throws IOException {
+        EcFiles files = files(volume.name(), search.directoryForNewShards(volume.name()));
+        long[] keys = new EcReceiver(environment.disk(), files, source).deletions();
+        synchronized (this) {
+            if (mounted.get(volume.id()) == volume) volume.delete(keys);
+        }
+    }
+
     private static EcFiles files(VolumeName name, EcDirectory directory) {
         return new EcFiles(name, directory.data(), directory.index());
     }

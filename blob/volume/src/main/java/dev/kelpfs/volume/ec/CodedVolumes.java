@@ -41,7 +41,7 @@ public final class CodedVolumes {
         this.locations = locations;
         this.reads = new ShardReads(calls, locations, self);
         this.deletions = new EcDeletions(calls, locations, hasPlainCopies, self);
-        this.journals = new JournalSync(store, locations, files, self);
+        this.journals = new JournalSync(store, locations, files, self, ticker);
         this.indexes = new IndexRecovery(store, locations, files, self);
         this.healing = new ShardHealing(store, reads, calls, locations, self, ticker, scrubBytesPerSecond);
     }

@@ -49,9 +49,9 @@ final class EcDeletions {
             }
             sealed.add(id);
         }
-        // Bypasses the cache, to include servers that got shards a moment ago.
-        Set<ServerAddress> others = others(locations.holdersNow(id));
         volume.delete(keyBits);
+        // Only now, and not from the cache: a server that joins after this lookup finds the deletion in the journal.
+        Set<ServerAddress> others = others(locations.holdersNow(id));
         if (others.isEmpty()) return;
         try (ParallelCalls<ServerAddress> deletions = new ParallelCalls<>()) {
             for (ServerAddress server : others) {
@@ -60,7 +60,7 @@ final class EcDeletions {
                     return server;
                 });
             }
-            deletions.await(others.size(), TIMEOUT);
+            deletions.awaitAll(TIMEOUT);
             if (deletions.responses().isEmpty()) {
                 throw new IOException("no other server with shards of volume " + id + " has noted the deletion: " + deletions.failures());
             }

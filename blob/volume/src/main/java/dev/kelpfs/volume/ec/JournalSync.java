@@ -1,18 +1,17 @@
 package dev.kelpfs.volume.ec;
 
 import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.VolumeId;
-import dev.kelpfs.storage.ec.EcFileKind;
 import dev.kelpfs.storage.ec.EcStore;
 import dev.kelpfs.storage.ec.EcVolume;
 import dev.kelpfs.volume.copy.FileFetcher;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -23,26 +22,31 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Fetches deletions that this server has missed while it was down, disconnected, or had no shard of the volume. Each
- * volume is compared once with the other servers that hold it; reads wait a limited time for that. Safe for all
- * threads.
+ * volume is compared with the other servers that hold it; reads wait a limited time for that. Servers that are down or do
+ * not respond may be the only ones that know of a deletion, so further rounds follow until they were compared, too, or
+ * their shards were restored elsewhere. Safe for all threads.
  */
 final class JournalSync {
     private static final Logger LOG = LoggerFactory.getLogger(JournalSync.class);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
+    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
 
     private final EcStore store;
     private final ShardLocations locations;
     private final FileFetcher files;
     private final Supplier<String> self;
+    private final Ticker ticker;
 
     /** The running or completed comparison of each volume. Cleared when this server may have missed deletions. */
     private final ConcurrentHashMap<VolumeId, CountDownLatch> runs = new ConcurrentHashMap<>();
 
-    JournalSync(EcStore store, ShardLocations locations, FileFetcher files, Supplier<String> self) {
+    JournalSync(EcStore store, ShardLocations locations, FileFetcher files, Supplier<String> self, Ticker ticker) {
         this.store = store;
         this.locations = locations;
         this.files = files;
         this.self = self;
+        this.ticker = ticker;
     }
 
     /** Called when this server may have missed deletions: every volume is compared again at its next read. */
@@ -56,7 +60,7 @@ final class JournalSync {
         runs.remove(volume);
     }
 
-    /** Whether the volume was compared, so that its files can be read at once. */
+    /** Whether the first round of the volume is over, so that its files can be read at once. */
     boolean isDone(VolumeId volume) {
         CountDownLatch run = runs.get(volume);
         return run != null && run.getCount() == 0;
@@ -74,39 +78,66 @@ final class JournalSync {
         }
     }
 
+    /** The latch opens after the first round. */
     private CountDownLatch startComparison(EcVolume volume) {
-        return runs.computeIfAbsent(volume.id(), _ -> {
-            CountDownLatch run = new CountDownLatch(1);
-            Thread.ofVirtual().name("kelp-deletions-" + volume.id()).start(() -> {
-                try {
-                    compare(volume);
-                } finally {
-                    run.countDown();
-                }
-            });
-            return run;
-        });
+        CountDownLatch run = new CountDownLatch(1);
+        CountDownLatch earlier = runs.putIfAbsent(volume.id(), run);
+        if (earlier != null) return earlier;
+        Thread.ofVirtual().name("kelp-deletions-" + volume.id()).start(() -> compareUntilComplete(volume, run));
+        return run;
     }
 
-    private void compare(EcVolume volume) {
+    private void compareUntilComplete(EcVolume volume, CountDownLatch run) {
+        Set<ServerAddress> compared = new HashSet<>();
+        Duration pause = FIRST_PAUSE;
+        try {
+            while (!compare(volume, compared)) {
+                run.countDown();
+                ticker.sleep(pause);
+                if (runs.get(volume.id()) != run || store.volume(volume.id()).orElse(null) != volume) return;
+                pause = Duration.ofNanos(Math.min(2 * pause.toNanos(), LONGEST_PAUSE.toNanos()));
+            }
+        } catch (IOException | InterruptedException interrupted) {
+            LOG.debug("comparing the deletions of volume {} was interrupted", volume.id());
+        } finally {
+            run.countDown();
+        }
+    }
+
+    /**
+     * One round: fetches the deletions of the servers that the masters list now.
+     *
+     * @param compared servers that need not be asked again; this round adds to them
+     * @return true if every shard has a server, and none of these is left to ask
+     */
+    private boolean compare(EcVolume volume, Set<ServerAddress> compared) throws IOException {
+        Map<Integer, List<ServerAddress>> holders = locations.holdersNow(volume.id());
         Set<ServerAddress> others = new LinkedHashSet<>();
-        for (List<ServerAddress> servers : locations.holdersNow(volume.id()).values()) others.addAll(servers);
+        holders.values().forEach(others::addAll);
+        boolean isListed = others.removeIf(server -> server.http().equals(self.get()));
+        others.removeAll(compared);
+        List<ServerAddress> responded = fetchDeletions(volume, others);
+        // Until the masters list this server, it is not sent new deletions: everybody has to be asked again then.
+        if (!isListed) return false;
+        compared.addAll(responded);
+        return responded.size() == others.size() && holders.size() >= volume.parameters().ratio().total();
+    }
+
+    /** @return the servers that have sent theirs */
+    private List<ServerAddress> fetchDeletions(EcVolume volume, Set<ServerAddress> servers) throws IOException {
         try (ParallelCalls<ServerAddress> calls = new ParallelCalls<>()) {
-            int called = 0;
-            for (ServerAddress server : others) {
-                if (server.http().equals(self.get())) continue;
-                called++;
+            for (ServerAddress server : servers) {
                 calls.start(() -> {
-                    store.receive(volume.name(), 0, EnumSet.of(EcFileKind.JOURNAL), OptionalInt.empty(), Optional.empty(),
-                            RemoteShardFiles.from(server, volume.name(), files, 0, () -> false));
+                    store.receiveDeletions(volume, RemoteShardFiles.from(server, volume.name(), files, 0, () -> false));
                     return server;
                 });
             }
-            if (!calls.await(called, READ_TIMEOUT)) {
+            calls.awaitAll(READ_TIMEOUT);
+            List<ServerAddress> responded = calls.responses();
+            if (responded.size() < servers.size()) {
                 LOG.warn("not all servers have sent their deletions of volume {}: {}", volume.id(), calls.failures());
             }
-        } catch (IOException interrupted) {
-            LOG.debug("{}", interrupted.getMessage());
+            return responded;
         }
     }
 }

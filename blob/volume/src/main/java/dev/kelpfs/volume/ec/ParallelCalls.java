@@ -64,7 +64,7 @@ final class ParallelCalls<T> implements AutoCloseable {
      * Waits for a number of responses.
      *
      * @throws DeletedElsewhereException as soon as one server reports that the file was deleted
-     * @return false if there are fewer after that time, or the others have failed
+     * @return false if there are fewer after that time, or as soon as too many others have failed
      */
     boolean await(int wanted, Duration longest) throws IOException {
         long left = longest.toNanos();
@@ -79,6 +79,20 @@ final class ParallelCalls<T> implements AutoCloseable {
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while shards were read", stop);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Waits until every call has its response or has failed, at most for that time. */
+    void awaitAll(Duration longest) throws IOException {
+        long left = longest.toNanos();
+        lock.lock();
+        try {
+            while (running > 0 && left > 0) left = changed.awaitNanos(left);
+        } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while other servers were called", stop);
         } finally {
             lock.unlock();
         }

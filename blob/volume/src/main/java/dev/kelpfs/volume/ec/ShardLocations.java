@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,7 +27,7 @@ public final class ShardLocations {
     private static final Duration USABLE = Duration.ofMinutes(1);
     /** Shortest time between two lookups because servers were slow or did not have their shards. */
     private static final Duration BETWEEN_SUSPICIONS = Duration.ofSeconds(1);
-    /** Shortest time between two lookups of a volume whose cached locations turned out to be wrong. */
+    /** Shortest time between two lookups of a volume whose cached locations turned out to be wrong, or that no master answered. */
     private static final Duration MIN_INTERVAL = Duration.ofMillis(100);
 
     /** Looks locations up at the masters; may block. */
@@ -45,12 +46,17 @@ public final class ShardLocations {
         this.ticker = ticker;
     }
 
-    private record Found(Map<Integer, List<ServerAddress>> holders, long atNanos) {}
+    /**
+     * @param lookup number of the lookup, from 1 for each volume
+     * @param answered false if no master responded, so that the holders are those of an earlier lookup
+     */
+    private record Found(Map<Integer, List<ServerAddress>> holders, long atNanos, long lookup, boolean answered) {}
 
     /** The cached locations of one volume. One thread looks them up at a time. */
     private final class CacheEntry {
         private final VolumeId volume;
         private final AtomicBoolean refreshing = new AtomicBoolean();
+        private final AtomicLong lookupsBegun = new AtomicLong();
         private volatile @Nullable Found found;
 
         CacheEntry(VolumeId volume) {
@@ -87,6 +93,16 @@ public final class ShardLocations {
             return ask(before);
         }
 
+        /** Asks the masters. Threads that wait for the same earlier lookup share the next one. */
+        Map<Integer, List<ServerAddress>> lookUpNow() {
+            long earlier = lookupsBegun.get();
+            synchronized (this) {
+                Found last = found;
+                if (last != null && (last.lookup > earlier || !last.answered && isYounger(last, MIN_INTERVAL))) return last.holders;
+                return ask(last);
+            }
+        }
+
         /** Asks the masters, unless another thread has done so since these holders were found. */
         synchronized Map<Integer, List<ServerAddress>> lookUpInsteadOf(Map<Integer, List<ServerAddress>> wrong)
                 throws InterruptedException {
@@ -98,10 +114,11 @@ public final class ShardLocations {
         }
 
         private Map<Integer, List<ServerAddress>> ask(@Nullable Found before) {
+            long lookup = lookupsBegun.incrementAndGet();
             Optional<Map<Integer, List<ServerAddress>>> now = source.ask(volume);
             if (now.isEmpty()) LOG.warn("no master responds, so the old locations of the shards of volume {} are used", volume);
             Map<Integer, List<ServerAddress>> holders = now.orElse(before == null ? Map.of() : before.holders);
-            found = new Found(holders, ticker.nanos());
+            found = new Found(holders, ticker.nanos(), lookup, now.isPresent());
             return holders;
         }
     }
@@ -131,9 +148,9 @@ public final class ShardLocations {
         }
     }
 
-    /** As {@link #holders}, but looked up in the last tenth of a second. */
+    /** As {@link #holders}, but by a lookup that began after this call; the last known ones if no master responds. */
     Map<Integer, List<ServerAddress>> holdersNow(VolumeId volume) {
-        return cache.computeIfAbsent(volume, CacheEntry::new).lookUp(MIN_INTERVAL);
+        return cache.computeIfAbsent(volume, CacheEntry::new).lookUpNow();
     }
 
     /** Drops the entry of a volume that this server no longer has. */

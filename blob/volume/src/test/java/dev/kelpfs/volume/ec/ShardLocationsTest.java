@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -60,9 +61,33 @@ class ShardLocationsTest {
     void aFailedReadDoesNotGetTheSameHoldersAgain() throws Exception {
         answered.release(2);
         Map<Integer, List<ServerAddress>> wrong = locations.holders(VOLUME);
-        assertThat(locations.holdersNow(VOLUME)).isEqualTo(on(1));
         assertThat(locations.holdersInsteadOf(VOLUME, wrong)).isEqualTo(on(2));
         assertThat(locations.holdersInsteadOf(VOLUME, wrong)).as("for another read that failed by the same").isEqualTo(on(2));
+    }
+
+    @Test
+    void aLookupThatBeganEarlierIsNotTakenForTheHoldersOfNow() throws Exception {
+        answered.drainPermits();
+        Thread.ofVirtual().start(() -> locations.holders(VOLUME));
+        Await.until("the master is asked", Await.LONGEST, () -> asked.get() == 1);
+        FutureTask<Map<Integer, List<ServerAddress>>> now = new FutureTask<>(() -> locations.holdersNow(VOLUME));
+        Thread caller = Thread.ofPlatform().start(now);
+        Await.until("the caller waits for that lookup", Await.LONGEST, () -> caller.getState() == Thread.State.BLOCKED);
+        answered.release(2);
+        assertThat(now.get()).isEqualTo(on(2));
+    }
+
+    @Test
+    void notEveryDeletionWaitsForMastersThatDoNotRespond() {
+        ShardLocations withoutMasters = new ShardLocations(_ -> {
+            asked.incrementAndGet();
+            return Optional.empty();
+        }, nowNanos::get);
+        for (int deletion = 0; deletion < 3; deletion++) withoutMasters.holdersNow(VOLUME);
+        assertThat(asked).hasValue(1);
+        later(1);
+        withoutMasters.holdersNow(VOLUME);
+        assertThat(asked).hasValue(2);
     }
 
     private void later(int seconds) {
