@@ -30,6 +30,8 @@ record ShardMoves(EcContext context, EcCalls calls) {
                 VolumeShards known = now.coded().get(calls.id());
                 return known != null && (known.on(to) & shards) == shards;
             });
+            // The new server was not sent the deletions that came during the copy.
+            calls.copyJournal(from, to);
             calls.deleteShards(from, shards);
             context.progress().accept("volume " + calls.id() + ": " + Integer.bitCount(shards) + " shards went from " + from + " to " + to);
         }

@@ -65,6 +65,13 @@ final class EcReceiver {
         return deleted;
     }
 
+    /** The run of the encoder that made the shards of the other server; 0 if it is not known. */
+    long encodeEpochNanos() throws IOException {
+        Optional<byte[]> content = small(".vif");
+        CodingInfo coding = content.isEmpty() ? null : VolumeInfoFile.parse(content.get(), files.vif()).coding();
+        return coding == null ? 0 : coding.encodeEpochNanos();
+    }
+
     void checksums() throws IOException {
         Optional<byte[]> content = small(".ecsum");
         if (content.isPresent()) StagedFile.write(disk, files.ecsum(), ByteBuffer.wrap(content.get()));

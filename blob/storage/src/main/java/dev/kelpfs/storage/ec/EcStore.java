@@ -9,6 +9,7 @@ import dev.kelpfs.storage.volume.Volume;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -236,13 +237,19 @@ public final class EcStore implements AutoCloseable {
     }
 
     /**
-     * Adds the deletions that another server has recorded to a volume, unless that is unmounted meanwhile.
+     * Adds the deletions that another server has recorded to a volume, unless that is unmounted meanwhile. Those from shards of another run
+     * of the encoder do not count: a file may have been stored again between the two.
      *
      * @throws IOException if they cannot be copied, or the disk failed
      */
     public void receiveDeletions(EcVolume volume, EcFileSource source) throws IOException {
         EcFiles files = files(volume.name(), search.directoryForNewShards(volume.name()));
-        long[] keys = new EcReceiver(environment.disk(), files, source).deletions();
+        EcReceiver receiver = new EcReceiver(environment.disk(), files, source);
+        long[] keys = Arrays.stream(receiver.deletions()).filter(key -> !volume.journal().contains(key)).toArray();
+        if (keys.length == 0) return;
+        long ours = volume.parameters().encodeEpochNanos();
+        long theirs = receiver.encodeEpochNanos();
+        if (ours != 0 && theirs != 0 && ours != theirs) return;
         synchronized (this) {
             if (mounted.get(volume.id()) == volume) volume.delete(keys);
         }

@@ -18,6 +18,7 @@ import dev.kelpfs.testkit.Seed;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -249,6 +250,31 @@ class EcStoreTest {
         assertThat(late.removeExpired()).containsExactly(SEVEN.id());
         assertThat(late.volume(SEVEN.id())).isEmpty();
         assertThat(volumes.disk.list(DATA)).isEmpty();
+    }
+
+    /** A server was away while the volume was decoded, the file was stored again, and the volume was encoded anew. */
+    @Test
+    void deletionsFromAnEarlierEncodingAreNotTakenOver() throws Exception {
+        Coded earlier = coded(10);
+        long key = earlier.files.keySet().iterator().next();
+        earlier.volume.delete(key);
+        CodedVolumes away = volumes;
+
+        volumes = new CodedVolumes(CodedVolumes.SMALL, "/data");
+        Volume plain = volumes.create("7");
+        CodedVolumes.put(plain, key, new byte[10]);
+        plain.markReadOnly(false, true);
+        EcStore store = volumes.storeAt(InstantSource.offset(CodedVolumes.CLOCK, Duration.ofDays(1)));
+        store.encode(plain, ShardRatio.DEFAULT, () -> false);
+        store.mount(SEVEN, ShardRatio.DEFAULT.allBits());
+        EcVolume later = store.volume(SEVEN.id()).orElseThrow();
+
+        store.receiveDeletions(later, (suffix, target) -> {
+            volumes.write(target, away.bytes(DATA.resolve("7" + suffix)));
+            return true;
+        });
+
+        assertThat(later.isDeleted(key)).isFalse();
     }
 
     @Test

@@ -66,7 +66,10 @@ public record BatchDeletes(Store store, CodedVolumes coded) {
 
     private static Outcome delete(CodedVolume volume, FileId id, boolean checkCookie) throws IOException {
         Optional<FoundNeedle> found = volume.find(id.key());
-        if (found.isEmpty()) return checkCookie ? Outcome.failed(404, "needle " + id.key() + " not found") : new Outcome(304, "", 0);
+        if (found.isEmpty()) {
+            volume.repeatDeletion(id.key());
+            return checkCookie ? Outcome.failed(404, "needle " + id.key() + " not found") : new Outcome(304, "", 0);
+        }
         int bytes = found.get().bodyBytes();
         if (checkCookie) {
             NeedleMetadata record = found.get().readMetadata();

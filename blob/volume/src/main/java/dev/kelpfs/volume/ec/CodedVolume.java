@@ -35,6 +35,16 @@ public final class CodedVolume {
         deletions.delete(volume, key.bits());
     }
 
+    /**
+     * For a deletion of a file that is not found: if it was deleted here, the other servers are told again, as the first try may have
+     * reached none of them. May block.
+     *
+     * @throws IOException if too few servers recorded the deletion
+     */
+    public void repeatDeletion(NeedleKey key) throws IOException {
+        if (volume.isDeleted(key.bits())) delete(key);
+    }
+
     /** The shards and index on this server. */
     public EcVolume local() {
         return volume;

@@ -55,7 +55,7 @@ final class JournalSync {
         for (EcVolume volume : store.volumes()) startComparison(volume);
     }
 
-    /** The same for a single volume. */
+    /** A single volume is compared again at its next read. Rounds that are under way go on until then. */
     void forget(VolumeId volume) {
         runs.remove(volume);
     }
@@ -91,10 +91,12 @@ final class JournalSync {
         Set<ServerAddress> compared = new HashSet<>();
         Duration pause = FIRST_PAUSE;
         try {
-            while (!compare(volume, compared)) {
+            // Later rounds have more time, as no read waits for them and a long journal may need it.
+            while (!compare(volume, compared, pause.compareTo(READ_TIMEOUT) > 0 ? pause : READ_TIMEOUT)) {
                 run.countDown();
                 ticker.sleep(pause);
-                if (runs.get(volume.id()) != run || store.volume(volume.id()).orElse(null) != volume) return;
+                boolean isReplaced = runs.getOrDefault(volume.id(), run) != run;
+                if (isReplaced || store.volume(volume.id()).orElse(null) != volume) return;
                 pause = Duration.ofNanos(Math.min(2 * pause.toNanos(), LONGEST_PAUSE.toNanos()));
             }
         } catch (IOException | InterruptedException interrupted) {
@@ -110,13 +112,13 @@ final class JournalSync {
      * @param compared servers that need not be asked again; this round adds to them
      * @return true if every shard has a server, and none of these is left to ask
      */
-    private boolean compare(EcVolume volume, Set<ServerAddress> compared) throws IOException {
+    private boolean compare(EcVolume volume, Set<ServerAddress> compared, Duration longest) throws IOException {
         Map<Integer, List<ServerAddress>> holders = locations.holdersNow(volume.id());
         Set<ServerAddress> others = new LinkedHashSet<>();
         holders.values().forEach(others::addAll);
         boolean isListed = others.removeIf(server -> server.http().equals(self.get()));
         others.removeAll(compared);
-        List<ServerAddress> responded = fetchDeletions(volume, others);
+        List<ServerAddress> responded = fetchDeletions(volume, others, longest);
         // Until the masters list this server, it is not sent new deletions: everybody has to be asked again then.
         if (!isListed) return false;
         compared.addAll(responded);
@@ -124,7 +126,7 @@ final class JournalSync {
     }
 
     /** @return the servers that have sent theirs */
-    private List<ServerAddress> fetchDeletions(EcVolume volume, Set<ServerAddress> servers) throws IOException {
+    private List<ServerAddress> fetchDeletions(EcVolume volume, Set<ServerAddress> servers, Duration longest) throws IOException {
         try (ParallelCalls<ServerAddress> calls = new ParallelCalls<>()) {
             for (ServerAddress server : servers) {
                 calls.start(() -> {
@@ -132,7 +134,7 @@ final class JournalSync {
                     return server;
                 });
             }
-            calls.awaitAll(READ_TIMEOUT);
+            calls.awaitAll(longest);
             List<ServerAddress> responded = calls.responses();
             if (responded.size() < servers.size()) {
                 LOG.warn("not all servers have sent their deletions of volume {}: {}", volume.id(), calls.failures());

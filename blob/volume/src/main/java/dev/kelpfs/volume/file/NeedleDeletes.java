@@ -144,7 +144,10 @@ final class NeedleDeletes implements BlockingHandler {
     private Deletion deleteCoded(Request request, CodedVolume volume, FileId id, ManifestPath path) throws InterruptedException {
         try {
             Optional<FoundNeedle> needle = volume.find(id.key());
-            if (needle.isEmpty()) return Deletion.NOT_FOUND;
+            if (needle.isEmpty()) {
+                volume.repeatDeletion(id.key());
+                return Deletion.NOT_FOUND;
+            }
             long bytes = needle.get().bodyBytes();
             NeedleMetadata record = needle.get().readMetadata();
             if (!record.hasCookie(id.cookie())) throw new HttpException(400, "File Random Cookie does not match.");

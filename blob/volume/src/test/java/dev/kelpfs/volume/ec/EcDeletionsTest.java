@@ -69,7 +69,7 @@ class EcDeletionsTest {
         }
     }
 
-    /** The masters list a server for a while after its death. */
+    /** The masters list a server for a while after its death. The other one only has to respond here; it needs no shards for that. */
     @Test
     void aHolderThatRefusesConnectionsDoesNotEndTheCallsToOthers(TestDirectory directory) throws Exception {
         try (EcStore store = storeWithOneFile(); PortPair unused = PortPair.reserve();

@@ -68,31 +68,6 @@ class ErasureCodingTest {
         }
     }
 
-    /** As after a loss of power: at its start there is nobody to ask. */
-    @Test
-    void aServerThatMissedADeletionLearnsOfItAlsoIfItIsTheFirstToStart(TestDirectory directory) throws Exception {
-        try (InProcessCluster cluster = fiveServers(directory, Maintenance.DEFAULT)) {
-            StoredFiles files = StoredFiles.store(cluster, 3, "000", "");
-            shell(cluster, "lock; ec.encode -volumeId=" + files.volume());
-            // The files are small, so that all of them lie in the first shard and are read without another server.
-            Path firstShard = files.onDisk("\\.ec00").getFirst();
-            InProcessCluster.Node away =
-                    cluster.servers().stream().filter(node -> firstShard.startsWith(node.data())).findAny().orElseThrow();
-            away.stop();
-            String unwanted = files.first();
-            files.delete(cluster.servers().stream().filter(InProcessCluster.Node::isRunning).findAny().orElseThrow().address(), unwanted);
-            cluster.servers().forEach(InProcessCluster.Node::stop);
-
-            away.start();
-            awaitShards(cluster, files.onDisk(away, SHARDS).size());
-            assertThat(files.send("GET", away.address() + "/" + files.first(), new byte[0]).statusCode()).as("another file").isEqualTo(200);
-            cluster.startStopped();
-
-            Await.until("the deleted file is gone", Await.LONGEST,
-                    () -> files.send("GET", away.address() + "/" + unwanted, new byte[0]).statusCode() == 404);
-        }
-    }
-
     /** The copy that comes back is older than the shards, and knows nothing of what was deleted from them. */
     @Test
     void aCopyThatWasAwayDuringTheCodingGoesWhenItComesBack(TestDirectory directory) throws Exception {
@@ -292,7 +267,7 @@ class ErasureCodingTest {
         }
     }
 
-    private static InProcessCluster fiveServers(TestDirectory directory, Maintenance maintenance)
+    static InProcessCluster fiveServers(TestDirectory directory, Maintenance maintenance)
             throws IOException, InterruptedException {
         InProcessCluster cluster = new InProcessCluster(directory, maintenance);
         for (int i = 0; i < 5; i++) cluster.startServer("v" + i, "rack");
@@ -319,7 +294,7 @@ class ErasureCodingTest {
         Files.write(file, bytes, StandardOpenOption.WRITE);
     }
 
-    private static void awaitShards(InProcessCluster cluster, int count) throws Exception {
+    static void awaitShards(InProcessCluster cluster, int count) throws Exception {
         Await.until("the master knows " + count + " shards", Await.LONGEST, () -> {
             Matcher shards = Pattern.compile("\"shards\":\\[([0-9,]*)\\]").matcher(cluster.shell("volume.list -o=json").out());
             int found = 0;
@@ -328,7 +303,7 @@ class ErasureCodingTest {
         });
     }
 
-    private static void shell(InProcessCluster cluster, String line) throws Exception {
+    static void shell(InProcessCluster cluster, String line) throws Exception {
         InProcessCluster.Ended ended = cluster.shell(line);
         assertThat(ended.done()).as(ended.out() + ended.err()).isTrue();
     }
