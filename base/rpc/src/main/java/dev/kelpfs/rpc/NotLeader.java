@@ -7,8 +7,7 @@ import io.grpc.Status;
  * SeaweedFS, which tells clients to ask another master. Source: docs/protocol/master.md, Finding the leader.
  */
 public final class NotLeader {
-    private static final String WORDS = "Not current leader";
-    private static final String MESSAGE = "raft.Server: " + WORDS;
+    private static final String MESSAGE = "raft.Server: Not current leader";
 
     private NotLeader() {}
 
@@ -23,6 +22,6 @@ public final class NotLeader {
 
     /** Whether a call failed because the master is not the leader. */
     public static boolean is(Status failure) {
-        return String.valueOf(failure.getDescription()).contains(WORDS);
+        return SeaweedErrors.isNotLeader(String.valueOf(failure.getDescription()));
     }
 }

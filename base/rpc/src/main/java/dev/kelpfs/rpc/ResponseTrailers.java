@@ -8,6 +8,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
+import java.util.function.Consumer;
 
 /**
  * Lets service methods add entries to the trailer of their response, which generated code does not offer. Peers ignore
@@ -25,6 +26,12 @@ public final class ResponseTrailers implements ServerInterceptor {
         Metadata trailers = CURRENT.get();
         if (trailers == null) throw new IllegalStateException("no call with trailers runs on this thread");
         return trailers;
+    }
+
+    /** Passes {@link #current} to the action; does nothing on a thread that is not running a call with this interceptor. */
+    public static void ifInCall(Consumer<Metadata> action) {
+        Metadata trailers = CURRENT.get();
+        if (trailers != null) action.accept(trailers);
     }
 
     @Override

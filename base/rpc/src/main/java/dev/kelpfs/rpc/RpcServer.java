@@ -129,6 +129,7 @@ public final class RpcServer implements AutoCloseable {
         options.interceptor().ifPresent(builder::intercept);
         builder.intercept(new MessageRefusals());
         builder.intercept(connections);
+        builder.intercept(new ErrorCodeTrailer());
         options.tls().map(GrpcCredentials::ofServer).ifPresent(builder::sslContext);
         services.forEach(service -> builder.addService(WeighedMessages.of(service.bindService())));
         builder.addService(ProtoReflectionServiceV1.newInstance());

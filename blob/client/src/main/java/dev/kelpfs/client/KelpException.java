@@ -1,6 +1,7 @@
 package dev.kelpfs.client;
 
 import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.rpc.ErrorCode;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.OptionalInt;
@@ -9,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 /** A request failed. The message names the request, the server that refused it and the reason. */
 public class KelpException extends IOException {
     private static final long serialVersionUID = 1L;
-    static final String NO_MASTER = "failed on every master of";
     private static final int NONE = 0;
     private static final int TOO_MANY_REQUESTS = 429;
     private static final int UNAVAILABLE = 503;
@@ -24,18 +24,7 @@ public class KelpException extends IOException {
         UNAVAILABLE,
         /** The cluster has no room for such data. It needs another volume server or disk, or less data. */
         NO_ROOM,
-        OTHER;
-
-        /**
-         * The reason of a refused assignment, for which masters and filers have only a text.
-         *
-         * <p>Source: docs/protocol/master.md, Assigning file ids.
-         */
-        public static Reason ofRefusal(String text) {
-            if (text.contains("no volume server is connected") || text.contains(NO_MASTER)) return UNAVAILABLE;
-            boolean hasNoRoom = text.contains("failed to find writable volumes") || text.contains("no free volumes left");
-            return hasNoRoom ? NO_ROOM : OTHER;
-        }
+        OTHER
     }
 
     public KelpException(String message) {
@@ -52,8 +41,12 @@ public class KelpException extends IOException {
     }
 
     /** @param said why a master refused, in its words */
-    static KelpException refused(String message, @Nullable Throwable cause, String said) {
-        Reason reason = Reason.ofRefusal(said);
+    static KelpException refused(String message, @Nullable Throwable cause, ErrorCode code, String said) {
+        Reason reason = switch (code) {
+            case NO_SPACE -> Reason.NO_ROOM;
+            case CLUSTER_UNAVAILABLE -> Reason.UNAVAILABLE;
+            default -> Reason.OTHER;
+        };
         return new KelpException(message, cause, reason, reason == Reason.NO_ROOM ? ServerAddress.hideIn(said) : "");
     }
 

@@ -4,10 +4,12 @@ import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.rpc.ConnectFailures;
+import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.rpc.GrpcStatusText;
 import dev.kelpfs.rpc.NotLeader;
 import dev.kelpfs.rpc.Outage;
 import dev.kelpfs.rpc.RpcChannels;
+import dev.kelpfs.rpc.SeaweedErrors;
 import dev.kelpfs.wire.kelp.ClusterHealth;
 import dev.kelpfs.wire.kelp.HealthRequest;
 import dev.kelpfs.wire.kelp.KnownNames;
@@ -52,8 +54,6 @@ final class MasterClient implements AutoCloseable {
     private static final Duration HINT_TRY = Duration.ofSeconds(2);
     private static final Duration UNREACHED_FOR = Duration.ofMinutes(1);
     private static final int MAX_IN_ONE_LOOKUP = 1000;
-    private static final String NOT_FOUND = "not found";
-    private static final String NO_VOLUME_ID = "Unknown volume id";
 
     /** One request to one master, with a timeout. */
     @FunctionalInterface
@@ -103,7 +103,8 @@ final class MasterClient implements AutoCloseable {
                 .setWritableVolumeCount(placement.growth())
                 .build();
         AssignResponse answer = ask("assign", (master, limit) -> assign(master, request, limit));
-        if (!answer.getError().isEmpty()) throw KelpException.refused("assign refused: " + answer.getError(), null, answer.getError());
+        String error = answer.getError();
+        if (!error.isEmpty()) throw KelpException.refused("assign refused: " + error, null, ErrorCode.of(null, error, List.of()), error);
         List<Location> servers = new ArrayList<>();
         servers.add(Location.of(answer.getLocation()));
         answer.getReplicasList().forEach(replica -> servers.add(Location.of(replica)));
@@ -157,8 +158,7 @@ final class MasterClient implements AutoCloseable {
 
     /** Whether the volume exists but cannot be reached; an error can also mean that there is no such volume. */
     private static boolean isUnreachable(VolumeIdLocation entry) {
-        return entry.getLocationsCount() == 0 && !entry.getError().isEmpty()
-                && !entry.getError().contains(NOT_FOUND) && !entry.getError().startsWith(NO_VOLUME_ID);
+        return entry.getLocationsCount() == 0 && !entry.getError().isEmpty() && !SeaweedErrors.isUnknownVolume(entry.getError());
     }
 
     /** Sends an idempotent request to the leader. */
@@ -300,7 +300,7 @@ final class MasterClient implements AutoCloseable {
 
     private KelpException unanswered(String what, Duration patience, @Nullable StatusRuntimeException last) {
         String reason = last == null ? "no master to ask" : GrpcStatusText.of(last.getStatus());
-        return new KelpException(what + " " + KelpException.NO_MASTER + " " + options.masters() + " for " + patience.toSeconds()
+        return new KelpException(what + " failed on every master of " + options.masters() + " for " + patience.toSeconds()
                 + " s, last with: " + reason + "; check that a master runs there and can be reached",
                 last, KelpException.Reason.UNAVAILABLE);
     }
@@ -325,6 +325,6 @@ final class MasterClient implements AutoCloseable {
     private static KelpException failure(String what, ServerAddress master, StatusRuntimeException failed) {
         String reason = failed.getStatus().getDescription();
         String said = reason == null ? failed.getStatus().getCode().toString() : reason;
-        return KelpException.refused(what + " refused by master " + master + ": " + said, failed, said);
+        return KelpException.refused(what + " refused by master " + master + ": " + said, failed, ErrorCode.of(failed), said);
     }
 }

@@ -6,6 +6,7 @@ import dev.kelpfs.wire.filer.SubscribeMetadataResponse;
 import io.grpc.Context;
 import io.grpc.StatusRuntimeException;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -46,7 +47,7 @@ public final class ChangeStream implements AutoCloseable {
         try {
             return responses.hasNext() ? Optional.of(responses.next()) : Optional.empty();
         } catch (StatusRuntimeException failed) {
-            throw FilerException.of("following changes", filer, failed.getStatus());
+            throw FilerException.of("following changes", filer, failed, List.of());
         }
     }
 

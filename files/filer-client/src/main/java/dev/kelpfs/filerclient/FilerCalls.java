@@ -44,11 +44,19 @@ final class FilerCalls {
         this.outage = new Outage(options.ticker());
     }
 
+    /** Like {@link #call(String, List, Repeat, Request)}, for a request without paths or one that only Kelp filers support. */
+    <A> A call(String what, Repeat repeat, Request<A> request) throws FilerException {
+        return call(what, List.of(), repeat, request);
+    }
+
     /**
-     * @param what names the request in messages
+     * Sends a request, with failover and retries.
+     *
+     * @param what describes the request in error messages
+     * @param paths the absolute paths in the request; needed to classify SeaweedFS's errors
      * @throws FilerException if a filer refused it, or none was reached within the retry timeout
      */
-    <A> A call(String what, Repeat repeat, Request<A> request) throws FilerException {
+    <A> A call(String what, List<String> paths, Repeat repeat, Request<A> request) throws FilerException {
         Ticker ticker = options.ticker();
         long start = ticker.nanos();
         boolean wasSent = false;
@@ -67,7 +75,7 @@ final class FilerCalls {
                 } catch (StatusRuntimeException failed) {
                     if (!hasNoResponse(failed.getStatus())) {
                         outage.end();
-                        FilerException refused = FilerException.of(what, filer, failed.getStatus());
+                        FilerException refused = FilerException.of(what, filer, failed, paths);
                         throw wasSent ? refused.afterUnansweredAttempt() : refused;
                     }
                     wasSent |= !ConnectFailures.isUnsent(failed.getStatus());

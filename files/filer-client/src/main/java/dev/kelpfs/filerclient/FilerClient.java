@@ -7,6 +7,7 @@ import dev.kelpfs.core.FileId;
 import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.filerclient.FilerCalls.Repeat;
 import dev.kelpfs.filerclient.FilerException.Reason;
+import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.rpc.RpcRuntime;
 import dev.kelpfs.wire.filer.AppendToEntryRequest;
@@ -19,7 +20,6 @@ import dev.kelpfs.wire.filer.DeleteEntryRequest;
 import dev.kelpfs.wire.filer.DeleteEntryResponse;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
-import dev.kelpfs.wire.filer.FilerError;
 import dev.kelpfs.wire.filer.GetFilerConfigurationRequest;
 import dev.kelpfs.wire.filer.GetFilerConfigurationResponse;
 import dev.kelpfs.wire.filer.KvGetRequest;
@@ -129,7 +129,7 @@ public final class FilerClient implements AutoCloseable {
                 .setDirectory(name.directory()).setName(name.name()).build();
         try {
             return Optional.of(calls.call(
-                    "lookup of " + path, Repeat.SAFE, (filer, address) -> filer.lookupDirectoryEntry(request).getEntry()));
+                    "lookup of " + path, List.of(path), Repeat.SAFE, (filer, address) -> filer.lookupDirectoryEntry(request).getEntry()));
         } catch (FilerException failed) {
             if (failed.reason() == Reason.NOT_FOUND) return Optional.empty();
             throw failed;
@@ -157,7 +157,7 @@ public final class FilerClient implements AutoCloseable {
         if (limit < 1) throw new IllegalArgumentException("a page has at least one entry, got " + limit);
         ListEntriesRequest request = ListEntriesRequest.newBuilder()
                 .setDirectory(directory).setStartFromFileName(after).setPrefix(prefix).setLimit(limit).build();
-        return calls.call("listing of " + directory, Repeat.SAFE, (filer, address) -> {
+        return calls.call("listing of " + directory, List.of(directory), Repeat.SAFE, (filer, address) -> {
             List<Entry> page = new ArrayList<>();
             filer.listEntries(request).forEachRemaining(response -> page.add(response.getEntry()));
             return page;
@@ -181,13 +181,20 @@ public final class FilerClient implements AutoCloseable {
     }
 
     private CreateEntryResponse create(CreateEntryRequest request, FilerCalls.Request<CreateEntryResponse> sending) throws FilerException {
-        String what = "creation of " + request.getDirectory() + "/" + request.getEntry().getName();
+        String path = join(request.getDirectory(), request.getEntry().getName());
+        String what = "creation of " + path;
         boolean isConditional = request.getOExcl() || request.hasCondition();
-        return calls.call(what, isConditional ? Repeat.UNSAFE : Repeat.SAFE, (filer, address) -> {
-            CreateEntryResponse response = sending.send(filer, address);
+        return calls.call(what, List.of(path), isConditional ? Repeat.UNSAFE : Repeat.SAFE, (filer, address) -> {
+            InBandError error = new InBandError(path);
+            CreateEntryResponse response = sending.send(error.capture(filer), address);
             if (response.getError().isEmpty()) return response;
-            throw FilerException.of(what, address, response.getErrorCode(), response.getError());
+            ErrorCode code = FilerException.codeOf(response.getErrorCode(), error.code(response.getError()));
+            throw FilerException.of(what, address, code, response.getError());
         });
+    }
+
+    private static String join(String directory, String name) {
+        return directory.endsWith("/") ? directory + name : directory + "/" + name;
     }
 
     private static EntriesBlockingStub entries(SeaweedFilerBlockingStub filer) {
@@ -197,7 +204,8 @@ public final class FilerClient implements AutoCloseable {
     /** Replaces an entry that exists. @throws FilerException NOT_FOUND if it does not */
     public void update(UpdateEntryRequest request) throws FilerException {
         boolean isConditional = request.hasCondition() || request.getExpectedExtendedCount() > 0;
-        calls.call("update of " + request.getDirectory() + "/" + request.getEntry().getName(),
+        String path = join(request.getDirectory(), request.getEntry().getName());
+        calls.call("update of " + path, List.of(path),
                 isConditional ? Repeat.UNSAFE : Repeat.SAFE, (filer, address) -> filer.updateEntry(request));
     }
 
@@ -206,7 +214,7 @@ public final class FilerClient implements AutoCloseable {
         EntryName name = EntryName.of(path);
         AppendToEntryRequest request = AppendToEntryRequest.newBuilder()
                 .setDirectory(name.directory()).setEntryName(name.name()).addAllChunks(chunks).build();
-        calls.call("append to " + path, Repeat.UNSAFE, (filer, address) -> filer.appendToEntry(request));
+        calls.call("append to " + path, List.of(path), Repeat.UNSAFE, (filer, address) -> filer.appendToEntry(request));
     }
 
     /** Conditional changes (compare-and-set). Only filers of Kelp support them. */
@@ -227,11 +235,13 @@ public final class FilerClient implements AutoCloseable {
      * @throws FilerException NOT_EMPTY for a directory with entries, unless {@code is_recursive} is set
      */
     public boolean delete(DeleteEntryRequest request) throws FilerException {
-        String what = "deletion of " + request.getDirectory() + "/" + request.getName();
-        return calls.call(what, Repeat.SAFE, (filer, address) -> {
-            DeleteEntryResponse response = filer.deleteEntry(request);
+        String path = join(request.getDirectory(), request.getName());
+        String what = "deletion of " + path;
+        return calls.call(what, List.of(path), Repeat.SAFE, (filer, address) -> {
+            InBandError error = new InBandError(path);
+            DeleteEntryResponse response = error.capture(filer).deleteEntry(request);
             if (response.getError().isEmpty()) return response.hasMetadataEvent();
-            throw FilerException.of(what, address, FilerError.OK, response.getError());
+            throw FilerException.of(what, address, error.code(response.getError()), response.getError());
         });
     }
 
@@ -246,9 +256,10 @@ public final class FilerClient implements AutoCloseable {
 
     /** The same, with all options of the request. */
     public void rename(AtomicRenameEntryRequest request) throws FilerException {
-        String what = "rename of " + request.getOldDirectory() + "/" + request.getOldName()
-                + " to " + request.getNewDirectory() + "/" + request.getNewName();
-        calls.call(what, Repeat.UNSAFE, (filer, address) -> filer.atomicRenameEntry(request));
+        String from = join(request.getOldDirectory(), request.getOldName());
+        String to = join(request.getNewDirectory(), request.getNewName());
+        calls.call("rename of " + from + " to " + to, List.of(from, to),
+                Repeat.UNSAFE, (filer, address) -> filer.atomicRenameEntry(request));
     }
 
     /** Makes a file readable: if its content is only at a remote storage, that is fetched first. @return the entry with its data */
@@ -266,7 +277,7 @@ public final class FilerClient implements AutoCloseable {
         CacheRemoteObjectToLocalClusterRequest request = CacheRemoteObjectToLocalClusterRequest.newBuilder()
                 .setDirectory(name.directory()).setName(name.name()).build();
         // The response comes when all is there, which takes long for a large file.
-        return calls.call("fetching of " + path, Repeat.SAFE, (filer, address) ->
+        return calls.call("fetching of " + path, List.of(path), Repeat.SAFE, (filer, address) ->
                 filer.withDeadlineAfter(MAX_FETCH_HOURS, TimeUnit.HOURS).cacheRemoteObjectToLocalCluster(request).getEntry());
     }
 
@@ -287,7 +298,7 @@ public final class FilerClient implements AutoCloseable {
         calls.call("storing of a value", Repeat.SAFE, (filer, address) -> {
             String error = filer.kvPut(request).getError();
             if (error.isEmpty()) return error;
-            throw FilerException.of("storing of a value", address, FilerError.OK, error);
+            throw FilerException.of("storing of a value", address, ErrorCode.OTHER, error);
         });
     }
 
@@ -302,12 +313,14 @@ public final class FilerClient implements AutoCloseable {
                 .setTtlSec((int) wanted.ttl().duration().toSeconds()).setDiskType(wanted.diskType().tag())
                 .setDataCenter(wanted.dataCenter()).setRack(wanted.rack()).setDataNode(wanted.node()).build();
         String what = "assignment for " + path;
-        return calls.call(what, Repeat.SAFE, (filer, address) -> {
+        return calls.call(what, List.of(path), Repeat.SAFE, (stub, address) -> {
+            InBandError error = new InBandError(path);
+            SeaweedFilerBlockingStub filer = error.capture(stub);
             AssignedData assigned = extensions.ask(address, () -> entries(filer).assign(request),
                     () -> AssignedData.newBuilder().setPlace(filer.assignVolume(request)).build());
-            String error = assigned.getPlace().getError();
-            if (error.isEmpty()) return assigned;
-            throw FilerException.unassigned(what, address, error);
+            String message = assigned.getPlace().getError();
+            if (message.isEmpty()) return assigned;
+            throw FilerException.of(what, address, error.code(message), message);
         });
     }
 

@@ -1,12 +1,14 @@
 package dev.kelpfs.filerclient;
 
-import dev.kelpfs.client.KelpException;
 import dev.kelpfs.core.Refusal;
 import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.rpc.GrpcStatusText;
 import dev.kelpfs.wire.filer.FilerError;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A request to a filer failed, in this process or elsewhere. The message names the reason, and what was asked. */
@@ -94,52 +96,61 @@ public final class FilerException extends IOException implements Refusal {
         return reason != Reason.OUTCOME_UNKNOWN && !isOfStore && !isAfterUnansweredAttempt;
     }
 
-    /** For a gRPC status other than OK. */
-    static FilerException of(String request, Object filer, Status status) {
-        String said = GrpcStatusText.of(status);
-        String description = String.valueOf(status.getDescription());
-        Reason reason = status.getCode() == Status.Code.FAILED_PRECONDITION ? Reason.PRECONDITION_FAILED : reasonIn(description);
-        return new FilerException(reason, request + " at filer " + filer + ": " + said, said, status.asRuntimeException());
+    /** Returns whether a subscription failed because the requested events are older than the change log retention. */
+    public boolean isLogTruncated() {
+        return ErrorCode.of(this) == ErrorCode.LOG_TRUNCATED;
     }
 
-    /** For an error within a response. */
-    static FilerException of(String request, Object filer, FilerError code, String error) {
-        return new FilerException(reasonOf(code, error), request + " at filer " + filer + ": " + error, error, null);
+    /**
+     * Creates the exception for a call that ended with an error status.
+     *
+     * @param paths the absolute paths in the request
+     */
+    static FilerException of(String request, Object filer, StatusRuntimeException failure, List<String> paths) {
+        Status status = failure.getStatus();
+        String description = GrpcStatusText.of(status);
+        Reason reason = status.getCode() == Status.Code.FAILED_PRECONDITION
+                ? Reason.PRECONDITION_FAILED
+                : reasonOf(ErrorCode.of(failure, paths));
+        return new FilerException(reason, request + " at filer " + filer + ": " + description, description, failure);
     }
 
-    /** For data that gets no place: users may know what masters say to that, but for the addresses of servers. */
-    static FilerException unassigned(String request, Object filer, String error) {
+    /** Creates the exception for an error that is reported inside a response. */
+    static FilerException of(String request, Object filer, ErrorCode code, String error) {
         String message = request + " at filer " + filer + ": " + error;
-        switch (KelpException.Reason.ofRefusal(error)) {
-            case NO_ROOM: return new FilerException(Reason.NO_ROOM, message, ServerAddress.hideIn(error), null);
-            case UNAVAILABLE: return new FilerException(Reason.UNREACHABLE, message,
-                    "the servers that keep the data cannot be reached now; try again later", null);
-            default: return new FilerException(reasonIn(error), message, error, null);
-        }
+        return switch (code) {
+            case NO_SPACE -> new FilerException(Reason.NO_ROOM, message, ServerAddress.hideIn(error), null);
+            case CLUSTER_UNAVAILABLE ->
+                new FilerException(Reason.UNREACHABLE, message, "the volume servers are unavailable; try again later", null);
+            default -> new FilerException(reasonOf(code), message, error, null);
+        };
     }
 
-    private static Reason reasonOf(FilerError code, String error) {
-        switch (code) {
-            case ENTRY_NAME_TOO_LONG: return Reason.NAME_TOO_LONG;
-            case PARENT_IS_FILE:
-            case EXISTING_IS_FILE: return Reason.IS_FILE;
-            case EXISTING_IS_DIRECTORY: return Reason.IS_DIRECTORY;
-            case ENTRY_ALREADY_EXISTS: return Reason.ALREADY_EXISTS;
-            case PRECONDITION_FAILED: return Reason.PRECONDITION_FAILED;
-            default: return reasonIn(error);
-        }
+    /** Maps the few codes that SeaweedFS sends in a {@code CreateEntry} response; returns {@code fallback} for any other. */
+    static ErrorCode codeOf(FilerError code, ErrorCode fallback) {
+        return switch (code) {
+            case ENTRY_NAME_TOO_LONG -> ErrorCode.NAME_TOO_LONG;
+            case PARENT_IS_FILE, EXISTING_IS_FILE -> ErrorCode.IS_FILE;
+            case EXISTING_IS_DIRECTORY -> ErrorCode.IS_DIRECTORY;
+            case ENTRY_ALREADY_EXISTS -> ErrorCode.ENTRY_EXISTS;
+            case PRECONDITION_FAILED -> ErrorCode.PRECONDITION_FAILED;
+            default -> fallback;
+        };
     }
 
-    /** Filers report most reasons only as text. Source: docs/protocol/filer.md, gRPC errors. */
-    private static Reason reasonIn(String text) {
-        if (text.contains("no entry is found") || text.contains("not found")) return Reason.NOT_FOUND;
-        if (text.contains("already exists")) return Reason.ALREADY_EXISTS;
-        if (text.contains("non-empty") || text.contains("is not empty")) return Reason.NOT_EMPTY;
-        if (text.contains("existing entry is a directory")) return Reason.IS_DIRECTORY;
-        if (text.contains("is not directory") || text.contains("existing entry is a file")) return Reason.IS_FILE;
-        if (text.contains("name too long")) return Reason.NAME_TOO_LONG;
-        if (text.contains("read only")) return Reason.READ_ONLY;
-        if (text.contains("write-once") || text.contains("operation not permitted")) return Reason.WRITE_ONCE;
-        return Reason.REFUSED;
+    private static Reason reasonOf(ErrorCode code) {
+        return switch (code) {
+            case ENTRY_NOT_FOUND -> Reason.NOT_FOUND;
+            case ENTRY_EXISTS -> Reason.ALREADY_EXISTS;
+            case IS_DIRECTORY -> Reason.IS_DIRECTORY;
+            case IS_FILE -> Reason.IS_FILE;
+            case NOT_EMPTY -> Reason.NOT_EMPTY;
+            case PRECONDITION_FAILED -> Reason.PRECONDITION_FAILED;
+            case NAME_TOO_LONG -> Reason.NAME_TOO_LONG;
+            case READ_ONLY -> Reason.READ_ONLY;
+            case WRITE_ONCE -> Reason.WRITE_ONCE;
+            case BUSY -> Reason.BUSY;
+            default -> Reason.REFUSED;
+        };
     }
 }

@@ -41,11 +41,13 @@ import dev.kelpfs.namespace.lock.NamedLocks;
 import dev.kelpfs.namespace.rules.PathPlacement;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.namespace.store.external.StoreOwner;
+import dev.kelpfs.rpc.ResponseTrailers;
 import dev.kelpfs.serving.RequestMetrics;
 import dev.kelpfs.serving.Server;
 import dev.kelpfs.serving.ServerBuilder;
 import dev.kelpfs.serving.ServerEnvironment;
 import dev.kelpfs.wire.filer.GetFilerConfigurationResponse;
+import io.grpc.ServerInterceptors;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -147,7 +149,7 @@ public final class FilerServer {
         server.grpc(FilerService.of(service));
         EntriesService entries = new EntriesService(service, files);
         EntryStreams streams = new EntryStreams(entries);
-        server.grpc(entries);
+        server.grpc(() -> ServerInterceptors.intercept(entries, new ResponseTrailers()));
         server.grpc(streams);
         Replication replication = new Replication(
                 new Replication.Parts(names, log, store, others, server.channels(), environment.ticker()), members, config.group());

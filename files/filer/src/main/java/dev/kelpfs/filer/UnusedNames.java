@@ -6,6 +6,7 @@ import dev.kelpfs.core.Ticker;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.namespace.Namespace;
+import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.wire.kelp.ForgetServerRequest;
 import dev.kelpfs.wire.kelp.MastersGrpc;
 import java.io.IOException;
@@ -60,7 +61,7 @@ final class UnusedNames implements AutoCloseable {
                 return;
             } catch (KelpException refused) {
                 // The leader may learn a moment later that this filer has gone.
-                boolean isEarly = String.valueOf(refused.getMessage()).contains("is connected");
+                boolean isEarly = ErrorCode.of(refused) == ErrorCode.STILL_CONNECTED;
                 if (!isEarly || attempt == TRIES) {
                     LOG.debug("the masters go on to remember this filer, which has no files: {}", refused.getMessage());
                     return;

@@ -51,6 +51,8 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The client library for files with names, against a filer. */
 class FilerClientTest {
@@ -112,6 +114,20 @@ class FilerClientTest {
             assertThat(all.readAllBytes()).isEqualTo(content);
             assertThat(part.readAllBytes()).isEqualTo(Arrays.copyOfRange(content, (4 << 20) - 3, (4 << 20) + 3));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"not found", "already exists", "no entry is found", "read only", "is not empty", "name too long"})
+    void errorReasonDoesNotDependOnThePath(String name) throws IOException {
+        String directory = "/misleading/" + name;
+        store(directory + "/file", "data");
+        DeleteEntryRequest rmdir = DeleteEntryRequest.newBuilder().setDirectory("/misleading").setName(name).build();
+
+        assertThat(reasonOf(() -> filer.delete(rmdir))).isEqualTo(Reason.NOT_EMPTY);
+        assertThat(reasonOf(() -> filer.rename(directory + "/missing", directory + "/other"))).isEqualTo(Reason.NOT_FOUND);
+        assertThat(reasonOf(() -> filer.rename(directory + "/file", "/misleading"))).isEqualTo(Reason.IS_DIRECTORY);
+        assertThat(reasonOf(() -> filer.rename(directory, directory + "/below"))).isEqualTo(Reason.REFUSED);
+        assertThat(reasonOf(() -> filer.find(directory + "/" + "n".repeat(5000)))).isEqualTo(Reason.NAME_TOO_LONG);
     }
 
     @Test
@@ -321,7 +337,7 @@ class FilerClientTest {
                             response.onError(Status.UNAVAILABLE.withDescription("the response was lost").asRuntimeException());
                             return;
                         }
-                        response.onNext(CreateEntryResponse.newBuilder().setError("/rules/f is write-once").build());
+                        response.onNext(CreateEntryResponse.newBuilder().setError("operation not permitted").build());
                         response.onCompleted();
                     }
                 }).build().start();

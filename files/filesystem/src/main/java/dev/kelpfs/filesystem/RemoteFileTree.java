@@ -13,7 +13,6 @@ import dev.kelpfs.filerclient.FilerClientOptions;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.filerclient.FilerException.Reason;
 import dev.kelpfs.filerclient.Transaction;
-import dev.kelpfs.namespace.subscription.Subscription;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.filer.GetFilerConfigurationResponse;
@@ -219,8 +218,7 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
         try (ChangeStream changes = filer.follow(changes(buckets, afterNanos))) {
             for (var event = changes.next(); event.isPresent(); event = changes.next()) follower.next(event.get());
         } catch (FilerException refused) {
-            // Filers report most reasons only as text.
-            boolean isForgotten = String.valueOf(refused.getMessage()).contains(Subscription.FORGOTTEN);
+            boolean isForgotten = refused.isLogTruncated();
             throw isForgotten ? new ForgottenChangesException(String.valueOf(refused.getMessage())) : refused;
         }
     }

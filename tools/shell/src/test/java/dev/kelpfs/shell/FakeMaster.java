@@ -1,6 +1,7 @@
 package dev.kelpfs.shell;
 
 import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.wire.master.Collection;
 import dev.kelpfs.wire.master.CollectionDeleteRequest;
 import dev.kelpfs.wire.master.CollectionDeleteResponse;
@@ -137,7 +138,7 @@ final class FakeMaster extends SeaweedGrpc.SeaweedImplBase {
     public void leaseAdminToken(LeaseAdminTokenRequest request, StreamObserver<LeaseAdminTokenResponse> answer) {
         messages.add(request.getMessage());
         if (!otherHolder.isEmpty() && refusals.getAndDecrement() > 0) {
-            answer.onError(Status.UNKNOWN.withDescription("already locked by " + otherHolder + ": ").asRuntimeException());
+            answer.onError(ErrorCode.LOCK_HELD.asException(Status.UNKNOWN.withDescription("already locked by " + otherHolder + ": ")));
             return;
         }
         otherHolder = "";

@@ -1,5 +1,6 @@
 package dev.kelpfs.shell;
 
+import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.wire.volume.PingRequest;
 import dev.kelpfs.wire.volume.PingResponse;
 import dev.kelpfs.wire.volume.ScrubVolumeRequest;
@@ -64,7 +65,8 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase {
         master.volumes.stream().filter(volume -> volume.getId() == request.getVolumeId()).findFirst().ifPresentOrElse(
                 volume -> FakeMaster.end(answer, VolumeStatusResponse.newBuilder().setIsReadOnly(volume.getReadOnly()).build()),
                 () -> answer.onError(
-                        Status.UNKNOWN.withDescription("not found volume id " + request.getVolumeId()).asRuntimeException()));
+                        ErrorCode.VOLUME_NOT_FOUND.asException(
+                                Status.UNKNOWN.withDescription("not found volume id " + request.getVolumeId()))));
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.kelpfs.consensus.bootstrap;
 
 import dev.kelpfs.consensus.raft.MasterMember;
 import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.wire.kelp.ChangeRepairsRequest;
 import dev.kelpfs.wire.kelp.ChangeRepairsResponse;
 import dev.kelpfs.wire.kelp.ClusterHealth;
@@ -86,7 +87,7 @@ public final class MastersService extends MastersImplBase {
             answer.onNext(work.run());
             answer.onCompleted();
         } catch (IOException refused) {
-            answer.onError(Status.FAILED_PRECONDITION.withDescription(refused.getMessage()).asRuntimeException());
+            answer.onError(ErrorCode.of(refused).asException(Status.FAILED_PRECONDITION.withDescription(refused.getMessage())));
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             answer.onError(Status.UNAVAILABLE.withDescription("this master is stopping").asRuntimeException());

@@ -23,6 +23,15 @@ public sealed interface AssignOutcome {
     /** The requested data center does not exist. */
     record UnknownDataCenter(String reason) implements AssignOutcome {}
 
-    /** The known servers cannot satisfy the request. @param reason what is missing and what to do */
-    record Refused(String reason) implements AssignOutcome {}
+    /**
+     * The known servers cannot satisfy the request.
+     *
+     * @param reason what is missing and what to do
+     * @param noServers true if no volume server is connected, which is an outage and not a lack of capacity
+     */
+    record Refused(String reason, boolean noServers) implements AssignOutcome {
+        public Refused(String reason) {
+            this(reason, false);
+        }
+    }
 }

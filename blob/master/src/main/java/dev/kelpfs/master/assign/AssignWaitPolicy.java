@@ -1,5 +1,6 @@
 package dev.kelpfs.master.assign;
 
+import dev.kelpfs.core.DiskType;
 import dev.kelpfs.master.growth.Growth;
 import java.time.Duration;
 
@@ -73,7 +74,8 @@ public record AssignWaitPolicy(Duration maxWait, Duration maxServerWait, Duratio
                             : new AssignOutcome.UnknownDataCenter(reason));
             case Situation.NoServer(var options, var reason) -> leftForServers.isPositive()
                     ? new Step.Wait(leftForServers, false)
-                    : new Step.Respond(new AssignOutcome.Refused(notFound(options) + reason));
+                    : new Step.Respond(new AssignOutcome.Refused(
+                            notFound(options) + reason, options.key().diskType().equals(DiskType.HDD)));
             case Situation.NoSlots(var options, var reason) -> leftForServers.isPositive()
                     ? new Step.Wait(leftForServers, false)
                     : new Step.Respond(noSlots(options, reason));

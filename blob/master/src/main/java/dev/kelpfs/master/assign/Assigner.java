@@ -147,6 +147,9 @@ public final class Assigner {
     }
 
     private AssignWaitPolicy.Situation situation(AssignOptions options, @Nullable Growth growth) {
+        if (growth != null && growth.result() instanceof Growth.Result.Impossible(var reason) && isWithoutServers(options)) {
+            return new AssignWaitPolicy.Situation.NoServer(options, reason);
+        }
         if (growth != null) return new AssignWaitPolicy.Situation.Growing(options, growth.result());
         if (!lacksWritableVolume(options)) return new AssignWaitPolicy.Situation.WaitingForKeys();
         if (topology.isWaitingForRegistry(options.key())) return new AssignWaitPolicy.Situation.WaitingForRegistry(options);

@@ -3,6 +3,7 @@ package dev.kelpfs.master.follower;
 import com.google.common.util.concurrent.ListenableFuture;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.rpc.ConnectFailures;
+import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.rpc.NotLeader;
 import dev.kelpfs.rpc.RpcChannels;
 import io.grpc.CallOptions;
@@ -68,18 +69,19 @@ public final class GrpcForwarder {
         try {
             return responseWaiter.await(leader, response, repeatable);
         } catch (ExecutionException failed) {
-            throw outcome(Status.fromThrowable(failed), repeatable);
+            throw outcome(failed, repeatable);
         } catch (LeaderResponseWaiter.LostException lost) {
             throw Status.DEADLINE_EXCEEDED.withDescription(lost.getMessage()).asRuntimeException();
         }
     }
 
-    private static StatusRuntimeException outcome(Status status, boolean repeatable) throws LeaderWaitQueue.NotDoneException {
+    private static StatusRuntimeException outcome(Throwable failure, boolean repeatable) throws LeaderWaitQueue.NotDoneException {
+        Status status = Status.fromThrowable(failure);
         boolean refused = status.getCode() == Status.Code.UNAVAILABLE
                 && (NotLeader.is(status) || ConnectFailures.isUnsent(status));
         if (refused || repeatable && status.getCode() == Status.Code.UNAVAILABLE) {
             throw new LeaderWaitQueue.NotDoneException(String.valueOf(status.getDescription()), status.asRuntimeException());
         }
-        return status.asRuntimeException();
+        return ErrorCode.of(failure).asRuntimeException(status);
     }
 }

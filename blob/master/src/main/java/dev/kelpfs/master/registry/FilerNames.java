@@ -5,9 +5,11 @@ import dev.kelpfs.consensus.state.StateCommands;
 import dev.kelpfs.consensus.state.StateLog;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.master.watch.ClusterMembers;
+import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.wire.kelp.ChangeRegistry;
 import dev.kelpfs.wire.kelp.KnownNames;
 import dev.kelpfs.wire.kelp.RegisteredFiler;
+import io.grpc.Status;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -111,7 +113,10 @@ public final class FilerNames {
         }
         if (named.isEmpty()) throw new IOException("no filer " + filer + " is known; cluster.ps lists those that are away");
         List<RegisteredFiler> away = named.stream().filter(names -> !names.getServed()).map(KnownNames::getFiler).toList();
-        if (away.isEmpty()) throw new IOException("filer " + filer + " is connected; stop it first");
+        if (away.isEmpty()) {
+            throw new IOException("filer " + filer + " is connected; stop it first",
+                    ErrorCode.STILL_CONNECTED.asException(Status.FAILED_PRECONDITION));
+        }
         List<String> keys = away.stream().map(FilerRegistry::key).toList();
         CompletableFuture<?> removal;
         synchronized (this) {

@@ -7,6 +7,7 @@ import dev.kelpfs.master.topology.LiveTopology;
 import dev.kelpfs.master.vacuum.VacuumRequest;
 import dev.kelpfs.master.vacuum.VacuumSwitch;
 import dev.kelpfs.master.vacuum.Vacuumer;
+import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.wire.master.CollectionDeleteRequest;
 import dev.kelpfs.wire.master.CollectionDeleteResponse;
 import dev.kelpfs.wire.master.DisableVacuumRequest;
@@ -95,7 +96,8 @@ public final class AdminOperations {
             case AdminLocks.Outcome.Leased(long token, long since) ->
                 LeaseAdminTokenResponse.newBuilder().setToken(token).setLockTsNs(since).build();
             case AdminLocks.Outcome.Held(var client, var message) ->
-                throw status(Status.UNKNOWN, "already locked by " + client + ": " + message);
+                throw ErrorCode.LOCK_HELD.asRuntimeException(
+                        Status.UNKNOWN.withDescription("already locked by " + client + ": " + message));
             case AdminLocks.Outcome.TooMany(int count) ->
                 throw status(Status.RESOURCE_EXHAUSTED, count + " locks are held already; release some");
         };

@@ -6,6 +6,7 @@ import dev.kelpfs.master.assign.AssignOutcome;
 import dev.kelpfs.master.growth.Growth;
 import dev.kelpfs.master.topology.NodeLocation;
 import dev.kelpfs.master.topology.VolumeLocator;
+import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.rpc.NotLeader;
 import dev.kelpfs.wire.master.AssignResponse;
 import dev.kelpfs.wire.master.Location;
@@ -63,7 +64,8 @@ public final class GrpcResponses {
             case AssignOutcome.RetryLater(var reason, _) -> throw status(Status.RESOURCE_EXHAUSTED, reason);
             case AssignOutcome.NotLeading() -> throw NotLeader.status().asRuntimeException();
             case AssignOutcome.UnknownDataCenter(var reason) -> throw status(Status.UNKNOWN, reason);
-            case AssignOutcome.Refused(var reason) -> throw status(Status.UNKNOWN, reason);
+            case AssignOutcome.Refused(var reason, boolean noServers) -> throw (noServers ? ErrorCode.CLUSTER_UNAVAILABLE : ErrorCode.NO_SPACE)
+                    .asRuntimeException(Status.UNKNOWN.withDescription(reason));
         };
     }
 

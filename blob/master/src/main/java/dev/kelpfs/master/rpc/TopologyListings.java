@@ -9,6 +9,7 @@ import dev.kelpfs.master.topology.NodeLocation;
 import dev.kelpfs.master.topology.VolumeFilter;
 import dev.kelpfs.master.topology.VolumeLocator;
 import dev.kelpfs.master.topology.VolumeLocator.Found;
+import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.wire.master.Collection;
 import dev.kelpfs.wire.master.CollectionListRequest;
 import dev.kelpfs.wire.master.CollectionListResponse;
@@ -165,7 +166,7 @@ public final class TopologyListings {
     LookupEcVolumeResponse ecVolume(int volumeId) {
         VolumeId volume = new VolumeId(volumeId);
         Map<Integer, List<NodeLocation>> locations = volumeId == 0 ? Map.of() : topology.ecShards(volume);
-        if (locations.isEmpty()) throw Status.UNKNOWN.withDescription(shardsError(volume)).asRuntimeException();
+        if (locations.isEmpty()) throw shardsError(volume);
         LookupEcVolumeResponse.Builder answer = LookupEcVolumeResponse.newBuilder().setVolumeId(volumeId);
         for (int shard = 0; shard < MAX_SHARDS; shard++) {
             EcShardIdLocation.Builder entry = EcShardIdLocation.newBuilder().setShardId(shard);
@@ -175,8 +176,10 @@ public final class TopologyListings {
         return answer.build();
     }
 
-    private String shardsError(VolumeId volume) {
-        return locator.find(volume, "") instanceof Found.Unavailable(var reason) ? reason : "ec volume " + volume + " not found";
+    private StatusRuntimeException shardsError(VolumeId volume) {
+        return locator.find(volume, "") instanceof Found.Unavailable(var reason)
+                ? Status.UNKNOWN.withDescription(reason).asRuntimeException()
+                : ErrorCode.VOLUME_NOT_FOUND.asRuntimeException(Status.UNKNOWN.withDescription("ec volume " + volume + " not found"));
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.kelpfs.core.ShardRatio;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.repair.step.StepFailedException;
 import dev.kelpfs.repair.step.VolumeServers;
+import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.wire.volume.EcShardInfo;
 import dev.kelpfs.wire.volume.ScrubEcVolumeRequest;
 import dev.kelpfs.wire.volume.ScrubEcVolumeResponse;
@@ -23,8 +24,6 @@ import dev.kelpfs.wire.volume.VolumeMarkWritableRequest;
 import dev.kelpfs.wire.volume.VolumeMountRequest;
 import dev.kelpfs.wire.volume.VolumeScrubMode;
 import dev.kelpfs.wire.volume.VolumeServerGrpc.VolumeServerBlockingStub;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -190,17 +189,13 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
         try {
             askLong("decode volume " + id, server, stub -> stub.volumeEcShardsToVolume(request));
         } catch (StepFailedException failed) {
-            if (failed.getCause() instanceof StatusRuntimeException refused && isEmpty(refused.getStatus())) return false;
+            if (ErrorCode.of(failed) == ErrorCode.VOLUME_EMPTY) return false;
             throw failed;
         }
         servers().ask("mount volume " + id, server, VolumeServers.SHORT, stub -> stub.volumeMount(
                 VolumeMountRequest.newBuilder().setVolumeId(id.bits()).build()));
         markDeletable(server);
         return true;
-    }
-
-    private static boolean isEmpty(Status refusal) {
-        return refusal.getCode() == Status.Code.FAILED_PRECONDITION && String.valueOf(refusal.getDescription()).contains("no live entries");
     }
 
     /** Reads every file from the shards, wherever they are. */

@@ -6,6 +6,7 @@ import dev.kelpfs.core.VolumeDigest;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.repair.cluster.VolumeReplica;
 import dev.kelpfs.repair.plan.VolumeStep;
+import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.wire.volume.VolumeCopyRequest;
 import dev.kelpfs.wire.volume.VolumeCopyResponse;
@@ -223,7 +224,7 @@ public final class StepRunner {
             digests.of(volume, server);
             return true;
         } catch (StepFailedException refused) {
-            if (String.valueOf(refused.getMessage()).contains("no volume")) return false;
+            if (ErrorCode.of(refused) == ErrorCode.VOLUME_NOT_FOUND) return false;
             throw refused;
         }
     }

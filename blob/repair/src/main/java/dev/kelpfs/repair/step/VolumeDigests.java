@@ -3,6 +3,7 @@ package dev.kelpfs.repair.step;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeDigest;
 import dev.kelpfs.core.VolumeId;
+import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.rpc.GrpcStatusText;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.wire.kelp.VolumeDigestMessage;
@@ -88,7 +89,10 @@ public final class VolumeDigests {
             List<VolumeDigestMessage> found = VolumesGrpc.newBlockingStub(channels.to(server))
                     .withDeadlineAfter((requireDataHash ? VolumeServers.LONG : VolumeServers.SHORT).toMillis(), TimeUnit.MILLISECONDS)
                     .digests(request).getVolumesList();
-            if (found.isEmpty()) throw new StepFailedException(server + " has no volume " + volume);
+            if (found.isEmpty()) {
+                throw new StepFailedException(
+                        server + " has no volume " + volume, ErrorCode.VOLUME_NOT_FOUND.asException(Status.NOT_FOUND));
+            }
             return Optional.of(found.getFirst());
         } catch (StatusRuntimeException failed) {
             if (failed.getStatus().getCode() == Status.Code.UNIMPLEMENTED) return Optional.empty();

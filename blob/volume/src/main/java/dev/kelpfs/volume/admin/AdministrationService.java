@@ -3,6 +3,7 @@ package dev.kelpfs.volume.admin;
 import static dev.kelpfs.volume.grpc.CallResponses.complete;
 import static dev.kelpfs.volume.grpc.CallResponses.failed;
 import static dev.kelpfs.volume.grpc.CallResponses.respond;
+import static dev.kelpfs.volume.grpc.CallResponses.volumeNotFound;
 
 import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.DiskType;
@@ -152,7 +153,7 @@ public final class AdministrationService extends VolumeServerGrpc.VolumeServerIm
                     locations.forget(id);
                     heartbeat.volumesChanged();
                 }
-                case MountResult.NotFound _ -> throw failed("volume " + id + " not found on disk");
+                case MountResult.NotFound _ -> throw volumeNotFound("volume " + id + " not found on disk");
                 case MountResult.Refused(var reason) -> throw failed("volume " + id + " cannot be mounted: " + reason);
             }
             return VolumeMountResponse.getDefaultInstance();
@@ -178,7 +179,7 @@ public final class AdministrationService extends VolumeServerGrpc.VolumeServerIm
             try {
                 switch (store.delete(id, request.getOnlyEmpty())) {
                     case DeleteVolumeResult.Deleted _ -> LOG.info("volume {} was deleted on request", id);
-                    case DeleteVolumeResult.NotFound _ -> throw failed("volume " + id + " not found on disk");
+                    case DeleteVolumeResult.NotFound _ -> throw volumeNotFound("volume " + id + " not found on disk");
                     case DeleteVolumeResult.NotEmpty(long liveFiles) ->
                         throw failed("volume not empty: volume " + id + " has " + liveFiles + " files");
                 }
@@ -326,6 +327,6 @@ public final class AdministrationService extends VolumeServerGrpc.VolumeServerIm
 
     private Volume mounted(int id) throws StatusException {
         VolumeId volume = new VolumeId(id);
-        return store.volume(volume).orElseThrow(() -> failed("not found volume id " + volume));
+        return store.volume(volume).orElseThrow(() -> volumeNotFound("not found volume id " + volume));
     }
 }

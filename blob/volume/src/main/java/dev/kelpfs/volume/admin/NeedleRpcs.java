@@ -1,5 +1,8 @@
 package dev.kelpfs.volume.admin;
 
+import static dev.kelpfs.volume.grpc.CallResponses.failed;
+import static dev.kelpfs.volume.grpc.CallResponses.volumeNotFound;
+
 import com.google.protobuf.UnsafeByteOperations;
 import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.NeedleKey;
@@ -105,7 +108,7 @@ public final class NeedleRpcs {
 
     VolumeNeedleStatusResponse status(VolumeNeedleStatusRequest request) throws StatusException, IOException {
         VolumeId id = new VolumeId(request.getVolumeId());
-        Volume volume = store.volume(id).orElseThrow(() -> failed("volume not found: " + id));
+        Volume volume = store.volume(id).orElseThrow(() -> volumeNotFound("volume not found: " + id));
         NeedleKey key = new NeedleKey(request.getNeedleId());
         if (!(volume.find(key) instanceof FindResult.Hit hit)) throw failed("needle " + key + " not found in volume " + id);
         try (FoundNeedle needle = hit.needle()) {
@@ -130,10 +133,6 @@ public final class NeedleRpcs {
     }
 
     private static StatusException notFound(VolumeId id) {
-        return failed("not found volume id " + id);
-    }
-
-    private static StatusException failed(String message) {
-        return Status.UNKNOWN.withDescription(message).asException();
+        return volumeNotFound("not found volume id " + id);
     }
 }

@@ -1,5 +1,8 @@
 package dev.kelpfs.volume.admin;
 
+import static dev.kelpfs.volume.grpc.CallResponses.failed;
+import static dev.kelpfs.volume.grpc.CallResponses.volumeNotFound;
+
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.storage.Store;
@@ -88,7 +91,7 @@ public final class ScrubRpcs {
         List<Volume> volumes = new ArrayList<>();
         for (VolumeId id : ids) {
             Optional<Volume> volume = store.volume(id);
-            if (volume.isEmpty() && request.getVolumeIdsCount() > 0) throw failed("not found volume id " + id);
+            if (volume.isEmpty() && request.getVolumeIdsCount() > 0) throw volumeNotFound("not found volume id " + id);
             volume.ifPresent(volumes::add);
         }
         return volumes;
@@ -147,9 +150,5 @@ public final class ScrubRpcs {
         ScrubVolumeResponse message() {
             return message.build();
         }
-    }
-
-    private static StatusException failed(String message) {
-        return Status.UNKNOWN.withDescription(message).asException();
     }
 }

@@ -2,6 +2,7 @@ package dev.kelpfs.volume.admin;
 
 import static dev.kelpfs.volume.grpc.CallResponses.failed;
 import static dev.kelpfs.volume.grpc.CallResponses.respond;
+import static dev.kelpfs.volume.grpc.CallResponses.volumeNotFound;
 
 import dev.kelpfs.core.ReplicaPlacement;
 import dev.kelpfs.core.VolumeId;
@@ -51,7 +52,7 @@ public final class SettingsService extends VolumeServerGrpc.VolumeServerImplBase
     public void volumeConsolidateIndex(VolumeConsolidateIndexRequest request, StreamObserver<VolumeConsolidateIndexResponse> out) {
         respond(out, () -> {
             VolumeId id = new VolumeId(request.getVolumeId());
-            if (!store.moveIndex(id)) throw failed("volume " + id + " not found on disk");
+            if (!store.moveIndex(id)) throw volumeNotFound("volume " + id + " not found on disk");
             return VolumeConsolidateIndexResponse.getDefaultInstance();
         });
     }

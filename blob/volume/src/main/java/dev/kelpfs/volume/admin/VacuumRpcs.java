@@ -1,5 +1,8 @@
 package dev.kelpfs.volume.admin;
 
+import static dev.kelpfs.volume.grpc.CallResponses.failed;
+import static dev.kelpfs.volume.grpc.CallResponses.volumeNotFound;
+
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.storage.Store;
@@ -100,7 +103,7 @@ public final class VacuumRpcs {
                 throw failed("volume " + volume.id() + " is not compacted: " + detail);
             case CompactResult.Cancelled _ ->
                 throw Status.CANCELLED.withDescription("the vacuum of volume " + volume.id() + " was cancelled").asException();
-            case CompactResult.Unmounted _ -> throw failed("volume " + volume.id() + " was unmounted just now, not found");
+            case CompactResult.Unmounted _ -> throw volumeNotFound("volume " + volume.id() + " was unmounted just now, not found");
         }
     }
 
@@ -172,10 +175,6 @@ public final class VacuumRpcs {
 
     private Volume mounted(int id) throws StatusException {
         VolumeId volume = new VolumeId(id);
-        return store.volume(volume).orElseThrow(() -> failed("volume id " + volume + " is not found"));
-    }
-
-    private static StatusException failed(String message) {
-        return Status.UNKNOWN.withDescription(message).asException();
+        return store.volume(volume).orElseThrow(() -> volumeNotFound("volume id " + volume + " is not found"));
     }
 }

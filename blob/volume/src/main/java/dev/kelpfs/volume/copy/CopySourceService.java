@@ -1,8 +1,8 @@
 package dev.kelpfs.volume.copy;
 
 import static dev.kelpfs.volume.grpc.CallResponses.complete;
-import static dev.kelpfs.volume.grpc.CallResponses.failed;
 import static dev.kelpfs.volume.grpc.CallResponses.respond;
+import static dev.kelpfs.volume.grpc.CallResponses.volumeNotFound;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
@@ -197,6 +197,6 @@ public final class CopySourceService extends VolumeServerGrpc.VolumeServerImplBa
     }
 
     private static StatusException notFound(VolumeId id) {
-        return failed("not found volume id " + id);
+        return volumeNotFound("not found volume id " + id);
     }
 }

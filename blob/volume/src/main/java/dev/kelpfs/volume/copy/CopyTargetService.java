@@ -2,6 +2,7 @@ package dev.kelpfs.volume.copy;
 
 import static dev.kelpfs.volume.grpc.CallResponses.complete;
 import static dev.kelpfs.volume.grpc.CallResponses.failed;
+import static dev.kelpfs.volume.grpc.CallResponses.volumeNotFound;
 
 import dev.kelpfs.core.DiskType;
 import dev.kelpfs.core.ServerAddress;
@@ -98,7 +99,7 @@ public final class CopyTargetService extends VolumeServerGrpc.VolumeServerImplBa
         try {
             ServerAddress source = address(request.getSourceVolumeServer());
             threads.start("kelp-follow-" + id, () -> complete(out, () -> {
-                Volume volume = store.volume(id).orElseThrow(() -> failed("receiver not found volume " + id));
+                Volume volume = store.volume(id).orElseThrow(() -> volumeNotFound("receiver not found volume " + id));
                 long changes = follower.follow(volume, source, request.getSinceNs(), request.getIdleTimeoutSeconds(),
                         response::isCancelled);
                 LOG.debug("{} applied {} changes from {}", volume, changes, source);

@@ -1,6 +1,7 @@
 package dev.kelpfs.volume.copy;
 
 import static dev.kelpfs.volume.grpc.CallResponses.respond;
+import static dev.kelpfs.volume.grpc.CallResponses.volumeNotFound;
 
 import dev.kelpfs.core.NeedleKey;
 import dev.kelpfs.core.Ticker;
@@ -97,7 +98,7 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
         StreamingResponse<ChecksumsResponse> response = new StreamingResponse<>(out);
         try {
             Volume volume = store.volume(new VolumeId(request.getVolumeId()))
-                    .orElseThrow(() -> failed("there is no volume " + request.getVolumeId()));
+                    .orElseThrow(() -> volumeNotFound("there is no volume " + request.getVolumeId()));
             threads.start("kelp-checksums", () -> CallResponses.complete(out, () -> {
                 ChecksumsResponse.Builder files = ChecksumsResponse.newBuilder();
                 DataHashScan.visit(volume, request.getGroupsList()::contains, rate(() -> {
@@ -120,7 +121,7 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
     public void changeRecord(RecordChange request, StreamObserver<RecordChangeResult> out) {
         respond(out, () -> {
             Volume volume = store.volume(new VolumeId(request.getVolumeId()))
-                    .orElseThrow(() -> failed("there is no volume " + request.getVolumeId()));
+                    .orElseThrow(() -> volumeNotFound("there is no volume " + request.getVolumeId()));
             if (request.getKey() == 0) throw failed("there is no key 0");
             NeedleKey key = new NeedleKey(request.getKey());
             IndexState expected = new IndexState(request.getExpectedRevision(), request.getExpectedEntry());

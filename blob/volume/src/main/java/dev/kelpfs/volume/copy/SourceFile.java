@@ -1,6 +1,7 @@
 package dev.kelpfs.volume.copy;
 
 import static dev.kelpfs.volume.grpc.CallResponses.failed;
+import static dev.kelpfs.volume.grpc.CallResponses.volumeNotFound;
 
 import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.VolumeId;
@@ -49,7 +50,7 @@ record SourceFile(DiskFile file, long bytes, long modifiedEpochSeconds, AutoClos
                     : ofMounted(store, disk, id, request));
         } catch (NoSuchFileException missing) {
             if (request.getIgnoreSourceFileNotFound() || !request.getIsEcVolume() && request.getStopOffset() == 0) return Optional.empty();
-            throw failed(request.getIsEcVolume() ? "not found ec volume id " + id + ": no file " + missing.getFile()
+            throw volumeNotFound(request.getIsEcVolume() ? "not found ec volume id " + id + ": no file " + missing.getFile()
                     : "volume " + id + " has no file " + missing.getFile());
         }
     }
@@ -68,8 +69,8 @@ record SourceFile(DiskFile file, long bytes, long modifiedEpochSeconds, AutoClos
 
     private static SourceFile ofMounted(Store store, Disk disk, VolumeId id, CopyFileRequest request)
             throws StatusException, IOException {
-        Volume volume = store.volume(id).orElseThrow(() -> failed("not found volume id " + id));
-        PinnedFiles files = volume.filesInUse().orElseThrow(() -> failed("not found volume id " + id + ": it was unmounted just now"));
+        Volume volume = store.volume(id).orElseThrow(() -> volumeNotFound("not found volume id " + id));
+        PinnedFiles files = volume.filesInUse().orElseThrow(() -> volumeNotFound("not found volume id " + id + ": it was unmounted just now"));
         boolean given = false;
         try {
             int wanted = request.getCompactionRevision();

@@ -1,6 +1,7 @@
 package dev.kelpfs.volume.copy;
 
-import static dev.kelpfs.volume.grpc.CallResponses.failed;
+
+import static dev.kelpfs.volume.grpc.CallResponses.volumeNotFound;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
@@ -60,7 +61,7 @@ final class TailSender {
     private boolean sendNew() throws StatusException, IOException {
         if (volume.numbers().datBytes() == sentEnd && volume.numbers().revision() == revision) return false;
         try (AppendedRecords records = volume.records().appendedAfter(sinceEpochNanos)
-                .orElseThrow(() -> failed("not found volume id " + volume.id() + ": it was unmounted just now"))) {
+                .orElseThrow(() -> volumeNotFound("not found volume id " + volume.id() + ": it was unmounted just now"))) {
             long from = records.revision() == revision ? sentEnd : 0;
             boolean[] sent = {false};
             records.forEach(record -> {

@@ -7,6 +7,7 @@ import dev.kelpfs.core.DiskType;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.VolumeId;
+import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.rpc.GrpcStatusText;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.storage.IncomingVolume;
@@ -105,8 +106,8 @@ final class VolumeCopier {
                     .withDeadlineAfter(STATUS_SECONDS, TimeUnit.SECONDS)
                     .readVolumeFileStatus(ReadVolumeFileStatusRequest.newBuilder().setVolumeId(parameters.id.bits()).build());
         } catch (StatusRuntimeException refused) {
-            throw failed("volume " + parameters.id + " cannot be copied from " + parameters.source + ": "
-                    + GrpcStatusText.of(refused.getStatus()));
+            throw ErrorCode.of(refused).asException(Status.UNKNOWN.withDescription("volume " + parameters.id + " cannot be copied from "
+                    + parameters.source + ": " + GrpcStatusText.of(refused.getStatus())));
         }
     }
 

@@ -3,12 +3,14 @@ package dev.kelpfs.volume.ec;
 import static dev.kelpfs.volume.grpc.CallResponses.complete;
 import static dev.kelpfs.volume.grpc.CallResponses.failed;
 import static dev.kelpfs.volume.grpc.CallResponses.respond;
+import static dev.kelpfs.volume.grpc.CallResponses.volumeNotFound;
 
 import com.google.protobuf.UnsafeByteOperations;
 import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.ShardRatio;
 import dev.kelpfs.core.VolumeId;
+import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.storage.Store;
 import dev.kelpfs.storage.ec.EcFileKind;
 import dev.kelpfs.storage.ec.EcFileSource;
@@ -292,7 +294,8 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
                 if (!volume.readShard(shard, offset, target)) throw new IOException("shard " + shard + " was unmounted");
             }, cancelled));
             if (files == 0) {
-                throw Status.FAILED_PRECONDITION.withDescription("volume " + volume.id() + " has no live entries").asException();
+                throw ErrorCode.VOLUME_EMPTY.asException(
+                    Status.FAILED_PRECONDITION.withDescription("volume " + volume.id() + " has no live entries"));
             }
             return VolumeEcShardsToVolumeResponse.getDefaultInstance();
         });
@@ -333,12 +336,12 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
 
     private EcVolume coded(int id) throws StatusException {
         VolumeId volume = new VolumeId(id);
-        return shards.volume(volume).orElseThrow(() -> failed("ec volume " + volume + " not found"));
+        return shards.volume(volume).orElseThrow(() -> volumeNotFound("ec volume " + volume + " not found"));
     }
 
     private Volume plain(int id, String collection) throws StatusException {
         VolumeId wanted = new VolumeId(id);
-        Volume volume = store.volume(wanted).orElseThrow(() -> failed("volume " + wanted + " not found"));
+        Volume volume = store.volume(wanted).orElseThrow(() -> volumeNotFound("volume " + wanted + " not found"));
         if (volume.collection().text().equals(collection)) return volume;
         throw failed("volume " + wanted + " is of collection \"" + volume.collection() + "\", asked for was \"" + collection + "\"");
     }

@@ -2,6 +2,7 @@ package dev.kelpfs.volume.ec;
 
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeId;
+import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.rpc.GrpcStatusText;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.wire.master.Location;
@@ -10,7 +11,6 @@ import dev.kelpfs.wire.master.LookupEcVolumeResponse;
 import dev.kelpfs.wire.master.LookupEcVolumeResponse.EcShardIdLocation;
 import dev.kelpfs.wire.master.SeaweedGrpc;
 import dev.kelpfs.wire.master.VolumeListRequest;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -35,7 +35,6 @@ public record MasterShardLookups(
         implements ShardLocations.Source {
     private static final Logger LOG = LoggerFactory.getLogger(MasterShardLookups.class);
     private static final long TIMEOUT_MILLIS = 2000;
-    private static final String NOT_FOUND = "not found";
 
     @Override
     public Optional<Map<Integer, List<ServerAddress>>> ask(VolumeId volume) {
@@ -45,10 +44,8 @@ public record MasterShardLookups(
                         .withDeadlineAfter(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                         .lookupEcVolume(LookupEcVolumeRequest.newBuilder().setVolumeId(volume.bits()).build())));
             } catch (StatusRuntimeException failed) {
-                Status status = failed.getStatus();
-                boolean unknown = status.getCode() == Status.Code.UNKNOWN && String.valueOf(status.getDescription()).contains(NOT_FOUND);
-                if (unknown) return Optional.of(Map.of());
-                LOG.debug("shards of volume {} at master {}: {}", volume, master, GrpcStatusText.of(status));
+                if (ErrorCode.of(failed) == ErrorCode.VOLUME_NOT_FOUND) return Optional.of(Map.of());
+                LOG.debug("shards of volume {} at master {}: {}", volume, master, GrpcStatusText.of(failed.getStatus()));
             }
         }
         return Optional.empty();

@@ -1,6 +1,7 @@
 package dev.kelpfs.volume.grpc;
 
 import dev.kelpfs.rpc.ClientGoneException;
+import dev.kelpfs.rpc.ErrorCode;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.StreamObserver;
@@ -20,6 +21,11 @@ public final class CallResponses {
     /** An error as SeaweedFS sends it: code UNKNOWN, and a message that its tools parse. */
     public static StatusException failed(String message) {
         return Status.UNKNOWN.withDescription(message).asException();
+    }
+
+    /** Like {@link #failed}, for a volume that is not mounted on this server. The message follows SeaweedFS's for the same call. */
+    public static StatusException volumeNotFound(String message) {
+        return ErrorCode.VOLUME_NOT_FOUND.asException(Status.UNKNOWN.withDescription(message));
     }
 
     /** Runs the work on this thread and completes the call with the result or the error. */
@@ -49,7 +55,8 @@ public final class CallResponses {
             return Optional.of(Status.CANCELLED.withDescription(gone.getMessage()).asException());
         } catch (IOException disk) {
             LOG.error("a gRPC call failed with a disk error: {}", disk.getMessage());
-            return Optional.of(failed(String.valueOf(disk.getMessage())));
+            // If a call to another server caused the failure, its code is passed on.
+            return Optional.of(ErrorCode.of(disk).asException(Status.UNKNOWN.withDescription(String.valueOf(disk.getMessage()))));
         } catch (Exception bug) {
             LOG.error("a gRPC call failed", bug);
             return Optional.of(Status.INTERNAL.withDescription("internal error; the server's log says more").asException());

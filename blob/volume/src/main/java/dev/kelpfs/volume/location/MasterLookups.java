@@ -5,6 +5,7 @@ import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.rpc.GrpcStatusText;
 import dev.kelpfs.rpc.RpcChannels;
+import dev.kelpfs.rpc.SeaweedErrors;
 import dev.kelpfs.wire.master.Location;
 import dev.kelpfs.wire.master.LookupVolumeRequest;
 import dev.kelpfs.wire.master.LookupVolumeResponse;
@@ -36,7 +37,6 @@ public record MasterLookups(
      * Part of the message of a master if the volume does not exist; other messages say why an existing volume cannot be
      * reached.
      */
-    private static final String NOT_FOUND = "not found";
 
     @Override
     public LocationResult ask(VolumeId volume) {
@@ -69,7 +69,7 @@ public record MasterLookups(
         }
         if (!holders.isEmpty()) return new LocationResult.At(holders);
         return answer.getVolumeIdLocationsList().stream().map(LookupVolumeResponse.VolumeIdLocation::getError)
-                .filter(error -> !error.isEmpty() && !error.contains(NOT_FOUND)).findFirst()
+                .filter(error -> !error.isEmpty() && !SeaweedErrors.isUnknownVolume(error)).findFirst()
                 .<LocationResult>map(LocationResult.Unknown::new).orElseGet(LocationResult.Nowhere::new);
     }
 

@@ -2,6 +2,7 @@ package dev.kelpfs.volume.query;
 
 import static dev.kelpfs.volume.grpc.CallResponses.complete;
 import static dev.kelpfs.volume.grpc.CallResponses.failed;
+import static dev.kelpfs.volume.grpc.CallResponses.volumeNotFound;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
@@ -85,11 +86,11 @@ public final class QueryService extends VolumeServerGrpc.VolumeServerImplBase {
     }
 
     private Volume mounted(VolumeId id) throws StatusException {
-        return store.volume(id).orElseThrow(() -> failed("not found volume id " + id));
+        return store.volume(id).orElseThrow(() -> volumeNotFound("not found volume id " + id));
     }
 
     private static void sendAll(Volume volume, StreamingResponse<ReadAllNeedlesResponse> response) throws StatusException, IOException {
-        try (PinnedFiles files = volume.filesInUse().orElseThrow(() -> failed("not found volume id " + volume.id()))) {
+        try (PinnedFiles files = volume.filesInUse().orElseThrow(() -> volumeNotFound("not found volume id " + volume.id()))) {
             long rows = Math.min(files.expected().idx(), files.found().idx()) / IndexRow.BYTES;
             RowsByOffset.walk(files.idx(), rows, (_, keyBits, entry) -> {
                 if (!IndexEntry.isLive(entry) || !files.isLive(keyBits, entry)) return;

@@ -4,6 +4,9 @@ import dev.kelpfs.client.KelpException;
 import dev.kelpfs.entry.EntryPathException;
 import dev.kelpfs.filesystem.data.PeerRejectedException;
 import dev.kelpfs.namespace.NamespaceException;
+import dev.kelpfs.namespace.subscription.LogTruncatedException;
+import dev.kelpfs.rpc.ErrorCode;
+import dev.kelpfs.rpc.ResponseTrailers;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
@@ -29,7 +32,7 @@ final class CallCompletion {
         try {
             answer = work.call();
         } catch (Exception failed) {
-            out.onError(status(failed).asException());
+            out.onError(code(failed).asException(status(failed)));
             return;
         }
         out.onNext(answer);
@@ -47,10 +50,47 @@ final class CallCompletion {
         try {
             work.run(out);
         } catch (Exception failed) {
-            if (!out.isCancelled()) out.observer().onError(status(failed).asException());
+            if (!out.isCancelled()) out.observer().onError(code(failed).asException(status(failed)));
             return;
         }
         if (!out.isCancelled()) out.observer().onCompleted();
+    }
+
+    /** Returns the code that Kelp clients receive for a failure. */
+    static ErrorCode code(Exception failure) {
+        return switch (failure) {
+            case NamespaceException rejected -> switch (rejected.reason()) {
+                case NOT_FOUND -> ErrorCode.ENTRY_NOT_FOUND;
+                case ALREADY_EXISTS -> ErrorCode.ENTRY_EXISTS;
+                case IS_DIRECTORY -> ErrorCode.IS_DIRECTORY;
+                case IS_FILE -> ErrorCode.IS_FILE;
+                case NOT_EMPTY -> ErrorCode.NOT_EMPTY;
+                case PRECONDITION_FAILED -> ErrorCode.PRECONDITION_FAILED;
+                case NAME_TOO_LONG -> ErrorCode.NAME_TOO_LONG;
+                case READ_ONLY -> ErrorCode.READ_ONLY;
+                case WRITE_ONCE -> ErrorCode.WRITE_ONCE;
+                case BUSY -> ErrorCode.BUSY;
+                case INVALID -> ErrorCode.OTHER;
+            };
+            case EntryPathException invalid when invalid.isTooLong() -> ErrorCode.NAME_TOO_LONG;
+            case LogTruncatedException _ -> ErrorCode.LOG_TRUNCATED;
+            case KelpException cluster -> switch (cluster.reason()) {
+                case NO_ROOM -> ErrorCode.NO_SPACE;
+                case UNAVAILABLE -> ErrorCode.CLUSTER_UNAVAILABLE;
+                case OTHER -> ErrorCode.OTHER;
+            };
+            case StatusException chosen when chosen.getTrailers() != null -> ErrorCode.of(chosen);
+            default -> ErrorCode.OTHER;
+        };
+    }
+
+    /**
+     * Returns the message for the {@code error} field of a response, and sends the code of the failure in the trailer. Streams carry many
+     * responses, so there the trailer is meaningless, and clients ignore it.
+     */
+    static String inBand(Exception failure) {
+        ResponseTrailers.ifInCall(code(failure)::addTo);
+        return String.valueOf(failure.getMessage());
     }
 
     static Status status(Exception failed) {

@@ -71,7 +71,7 @@ final class ClusterCalls {
             place.getReplicasList().forEach(replica -> answer.addReplicas(location(replica)));
             return answer.build();
         } catch (KelpException | NamespaceException | IllegalArgumentException refused) {
-            return failed(String.valueOf(refused.getMessage()));
+            return failed(CallCompletion.inBand(refused));
         }
     }
 
@@ -80,7 +80,7 @@ final class ClusterCalls {
         if (path.isPresent()) names.requireBucketName(path.get());
         Optional<String> bucket = path.isPresent() ? names.bucketOf(path.get()) : Optional.empty();
         PathConf rule = path.map(rules.get()::at).orElse(PathConf.getDefaultInstance());
-        if (rule.getReadOnly()) throw new IllegalArgumentException("read only: " + rules.get().whatIsReadOnly(rule));
+        if (rule.getReadOnly()) throw new NamespaceException(NamespaceException.Reason.READ_ONLY, rules.get().whatIsReadOnly(rule));
         Ttl ttl = request.getTtlSec() != 0 || path.isEmpty() ? Ttl.covering(request.getTtlSec()) : names.dataTtl(path.get());
         return AssignRequest.newBuilder()
                 .setCount(Math.max(1, request.getCount()))

@@ -102,7 +102,7 @@ final class EntryCalls {
             case INVALID -> FilerError.OK;
             case NOT_FOUND, NOT_EMPTY, READ_ONLY, WRITE_ONCE, BUSY -> throw refused;
         };
-        return answer.setError(refused.getMessage()).setErrorCode(code).build();
+        return answer.setError(CallCompletion.inBand(refused)).setErrorCode(code).build();
     }
 
     UpdateEntryResponse update(UpdateEntryRequest request) throws StatusException, NamespaceException, IOException {
@@ -177,7 +177,7 @@ final class EntryCalls {
         try {
             names.delete(path, options).ifPresent(answer::setMetadataEvent);
         } catch (NamespaceException refused) {
-            if (!isNewer[0]) answer.setError(refused.getMessage());
+            if (!isNewer[0]) answer.setError(CallCompletion.inBand(refused));
         }
         return answer.build();
     }

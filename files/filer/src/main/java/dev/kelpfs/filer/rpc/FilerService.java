@@ -18,6 +18,7 @@ import dev.kelpfs.namespace.lock.NamedLocks;
 import dev.kelpfs.namespace.rules.DefaultPlacement;
 import dev.kelpfs.namespace.rules.PathRules;
 import dev.kelpfs.namespace.store.EntryStore;
+import dev.kelpfs.rpc.ResponseTrailers;
 import dev.kelpfs.wire.filer.AppendToEntryRequest;
 import dev.kelpfs.wire.filer.AppendToEntryResponse;
 import dev.kelpfs.wire.filer.AssignVolumeRequest;
@@ -144,7 +145,7 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
     }
 
     public static BindableService of(Parts parts) {
-        return () -> ServerInterceptors.intercept(new FilerService(parts), CallDetails.interceptor());
+        return () -> ServerInterceptors.intercept(new FilerService(parts), CallDetails.interceptor(), new ResponseTrailers());
     }
 
     /** Runs a streaming call on its own thread, because the thread of the call must be free for flow control events. */

@@ -34,7 +34,7 @@ final class KeyValueCalls {
         try {
             store.value(request.getKey()).ifPresent(answer::setValue);
         } catch (IOException failed) {
-            answer.setError(String.valueOf(failed.getMessage()));
+            answer.setError(CallCompletion.inBand(failed));
         }
         return answer.build();
     }
@@ -55,7 +55,7 @@ final class KeyValueCalls {
             log.commit(change);
             return KvPutResponse.getDefaultInstance();
         } catch (IOException failed) {
-            return KvPutResponse.newBuilder().setError(String.valueOf(failed.getMessage())).build();
+            return KvPutResponse.newBuilder().setError(CallCompletion.inBand(failed)).build();
         }
     }
 

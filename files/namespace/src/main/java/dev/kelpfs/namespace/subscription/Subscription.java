@@ -23,8 +23,6 @@ public final class Subscription {
         void send(SubscribeMetadataResponse message) throws IOException;
     }
 
-    /** A part of the message for subscribers that begin too early. */
-    public static final String FORGOTTEN = "are not all there any more";
 
     private static final int EVENTS_IN_PAGE = 256;
     private static final int PAGE_BYTES = 2 << 20;
@@ -67,7 +65,7 @@ public final class Subscription {
      */
     public void run(BooleanSupplier isOver) throws IOException {
         if (position != 0 && position < log.droppedUntilNanos()) {
-            throw new IOException("the events after " + position + " " + FORGOTTEN + "; the filer has those after "
+            throw new LogTruncatedException("the events after " + position + " are not all there any more; the filer has those after "
                     + log.droppedUntilNanos() + ". Compare or copy everything, and follow from then on");
         }
         heardNanos = ticker.nanos() - HEARTBEAT.toNanos();

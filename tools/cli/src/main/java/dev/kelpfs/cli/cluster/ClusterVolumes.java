@@ -3,6 +3,7 @@ package dev.kelpfs.cli.cluster;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.rpc.GrpcStatusText;
 import dev.kelpfs.rpc.RpcChannels;
+import dev.kelpfs.rpc.SeaweedErrors;
 import dev.kelpfs.shell.topology.ClusterTopology;
 import dev.kelpfs.shell.topology.DiskView;
 import dev.kelpfs.shell.topology.NodeView;
@@ -88,7 +89,8 @@ final class ClusterVolumes {
         for (ServerAddress master : masters) {
             try {
                 return SeaweedGrpc.newBlockingStub(channels.to(master)).withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS)
-                        .lookupVolume(request).getVolumeIdLocationsList().stream().filter(found -> found.getError().endsWith(" not found"))
+                        .lookupVolume(request).getVolumeIdLocationsList().stream()
+                        .filter(found -> SeaweedErrors.isUnknownVolume(found.getError()))
                         .map(found -> Long.valueOf(found.getVolumeOrFileId())).collect(Collectors.toSet());
             } catch (StatusRuntimeException failed) {
                 problem = notResponding(master, failed);

@@ -1,6 +1,7 @@
 package dev.kelpfs.shell.client;
 
 import dev.kelpfs.core.Ticker;
+import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.wire.master.GetAdminLockStatusRequest;
 import dev.kelpfs.wire.master.GetAdminLockStatusResponse;
 import dev.kelpfs.wire.master.LeaseAdminTokenRequest;
@@ -37,7 +38,6 @@ public final class AdminLock implements AutoCloseable {
     private static final Duration STEP = Duration.ofSeconds(6);
     /** How long a command waits for a renewal that is late. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
-    private static final String OTHER_HOLDER = "already locked by";
     /** This half of the token stays the same as long as nobody else had the lock, if the master is one of Kelp. */
     private static final int HOLD_SHIFT = 32;
 
@@ -210,7 +210,7 @@ public final class AdminLock implements AutoCloseable {
             } catch (ServerCallException failed) {
                 LOG.debug("{}", failed.getMessage());
                 note(String.valueOf(failed.getMessage()));
-                boolean refused = String.valueOf(failed.getMessage()).contains(OTHER_HOLDER);
+                boolean refused = ErrorCode.of(failed) == ErrorCode.LOCK_HELD;
                 if (refused) lose(before);
                 return refused;
             }

@@ -4,6 +4,7 @@ import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.entry.ChunkIds;
+import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.shell.client.MasterRpc;
 import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.command.ShellSession;
@@ -56,7 +57,7 @@ public final class ChunkCheck {
         } catch (ServerCallException refused) {
             String reason = String.valueOf(refused.getMessage());
             // Erasure-coded volumes do not support the needle status request, so the chunk is read.
-            return reason.contains("volume not found") && isReadable(id) ? Optional.empty() : Optional.of(reason);
+            return ErrorCode.of(refused) == ErrorCode.VOLUME_NOT_FOUND && isReadable(id) ? Optional.empty() : Optional.of(reason);
         }
     }
 

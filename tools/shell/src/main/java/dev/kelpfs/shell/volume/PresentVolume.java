@@ -3,6 +3,8 @@ package dev.kelpfs.shell.volume;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
 import dev.kelpfs.repair.step.StepFailedException;
+import dev.kelpfs.rpc.ErrorCode;
+import dev.kelpfs.rpc.SeaweedErrors;
 import dev.kelpfs.shell.client.MasterRpc;
 import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.command.CommandException;
@@ -33,7 +35,7 @@ final class PresentVolume {
             try {
                 return Optional.of(step.run(current));
             } catch (StepFailedException failed) {
-                if (looks == MAX_LOOKS || !String.valueOf(failed.getMessage()).contains("not found")) throw failed;
+                if (looks == MAX_LOOKS || ErrorCode.of(failed) != ErrorCode.VOLUME_NOT_FOUND) throw failed;
                 run.session().pause().of(BETWEEN_LOOKS);
                 Optional<ReplicatedVolume> now = PlannedSteps.cluster(run).volume(volume.id());
                 if (now.isPresent()) current = now.get();
@@ -48,6 +50,6 @@ final class PresentVolume {
         LookupVolumeRequest request = LookupVolumeRequest.newBuilder().addVolumeOrFileIds(volume.toString()).build();
         return run.session().masters().ask("lookup of volume " + volume, MasterRpc.SHORT, stub -> stub.lookupVolume(request))
                 .getVolumeIdLocationsList().stream()
-                .allMatch(found -> found.getLocationsCount() == 0 && found.getError().contains("not found"));
+                .allMatch(found -> found.getLocationsCount() == 0 && SeaweedErrors.isUnknownVolume(found.getError()));
     }
 }

@@ -6,6 +6,7 @@ import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
 import dev.kelpfs.repair.cluster.VolumeReplica;
 import dev.kelpfs.repair.plan.VolumeStep;
+import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.client.VolumeServerRpc;
 import dev.kelpfs.shell.command.CommandException;
@@ -107,7 +108,7 @@ public final class VolumeDeleteCommand implements ShellCommand {
                     stub -> stub.volumeStatus(request));
             return true;
         } catch (ServerCallException refused) {
-            if (String.valueOf(refused.getMessage()).contains("not found")) return false;
+            if (ErrorCode.of(refused) == ErrorCode.VOLUME_NOT_FOUND) return false;
             throw refused;
         }
     }
