@@ -27,6 +27,8 @@
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filesystem</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-remote</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filer-store</artifactId></dependency>
+    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-master</artifactId></dependency>
+    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-volume</artifactId></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java-util</artifactId></dependency>
     <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
@@ -36,8 +38,6 @@
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-store-cassandra</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-store-sql</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-store-etcd</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-master</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-volume</artifactId><scope>test</scope></dependency>
   </dependencies>
   <profiles>
     <profile>

@@ -28,10 +28,6 @@
     <dependency><groupId>org.apache.hadoop</groupId><artifactId>hadoop-client-runtime</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-rpc</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-disk</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-http</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-serving</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-master</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-volume</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filer</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>

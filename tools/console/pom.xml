@@ -40,8 +40,6 @@
     <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-testkit</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-master</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-volume</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filer</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

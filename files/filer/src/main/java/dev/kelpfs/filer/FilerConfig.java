@@ -6,6 +6,7 @@ import dev.kelpfs.filer.http.HttpSettings;
 import dev.kelpfs.namespace.rules.DefaultPlacement;
 import dev.kelpfs.namespace.store.external.DatabaseChoice;
 import dev.kelpfs.remote.EndpointPolicy;
+import dev.kelpfs.serving.Listeners;
 import dev.kelpfs.serving.SecuritySettings;
 import dev.kelpfs.serving.ServerSettings;
 import java.nio.file.Path;
@@ -50,6 +51,10 @@ public record FilerConfig(
     /** A copy with other keys and another white list. */
     public FilerConfig withSecurity(SecuritySettings changed) {
         return new FilerConfig(server.withSecurity(changed), masters, store, database, group, buckets, placement, http, remoteEndpoints);
+    }
+
+    public FilerConfig withListeners(Listeners changed) {
+        return new FilerConfig(server.withListeners(changed), masters, store, database, group, buckets, placement, http, remoteEndpoints);
     }
 
     /** A copy with other HTTP settings. */

@@ -1,89 +1,45 @@
 package dev.kelpfs.s3;
 
-import dev.kelpfs.core.Ticker;
+import static dev.kelpfs.filer.cluster.ClusterBuilder.HOST;
+import static dev.kelpfs.filer.cluster.ClusterBuilder.LOOPBACK;
+import static java.util.function.UnaryOperator.identity;
+
 import dev.kelpfs.disk.real.RealDisk;
-import dev.kelpfs.filer.FilerConfig;
-import dev.kelpfs.filer.FilerServer;
+import dev.kelpfs.filer.cluster.Cluster;
+import dev.kelpfs.filer.cluster.ClusterBuilder;
+import dev.kelpfs.filer.cluster.ClusterRuntime;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.LocalFileTree;
-import dev.kelpfs.filesystem.LocalFiles;
-import dev.kelpfs.http.HttpRuntime;
 import dev.kelpfs.identity.Identities;
-import dev.kelpfs.master.MasterConfig;
-import dev.kelpfs.master.MasterServer;
 import dev.kelpfs.master.growth.GrowthSettings;
-import dev.kelpfs.rpc.RpcRuntime;
-import dev.kelpfs.serving.Listeners;
-import dev.kelpfs.serving.Server;
-import dev.kelpfs.serving.ServerEnvironment;
-import dev.kelpfs.serving.ServerSettings;
 import dev.kelpfs.testkit.TestDirectory;
-import dev.kelpfs.volume.DataDirectorySettings;
-import dev.kelpfs.volume.VolumeServer;
-import dev.kelpfs.volume.VolumeServerConfig;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import java.io.Closeable;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Duration;
-import java.time.InstantSource;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 
 /** A master, a volume server, a filer and an S3 gateway in this process, on free ports. */
 final class S3Cluster implements AutoCloseable {
-    private static final String HOST = "127.0.0.1";
     /** For each bucket: the tests have hundreds. */
     private static final GrowthSettings ONE_VOLUME = new GrowthSettings(1, 1, 1, 1, 0.9, false, false);
 
-    private final InstantSource clock = InstantSource.system();
-    private final SecureRandom random = new SecureRandom();
-    private final ExecutorService handlers = Executors.newVirtualThreadPerTaskExecutor();
-    private final RpcRuntime rpc = RpcRuntime.start(1, handlers);
-    private final HttpRuntime http = HttpRuntime.start(1, clock, Ticker.system());
-    private final Deque<Closeable> servers = new ArrayDeque<>();
+    private final ClusterRuntime runtime = new ClusterRuntime(RealDisk.create());
+    private final Cluster cluster;
     private final FileTree files;
-    private final Server filer;
     private final S3Server gateway;
     private final ReceivedEvents events = new ReceivedEvents("test");
 
     private S3Cluster(TestDirectory directory, Identities identities, S3Config.Options options) throws IOException {
-        Server master = MasterServer.start(
-                MasterConfig.defaults(HOST, directory.resolve("master")).withListeners(Listeners.anywhere(HOST))
-                        .withGrowth(ONE_VOLUME),
-                environment());
-        servers.push(master::close);
-        Path data = Files.createDirectory(directory.resolve("data"));
-        Server volumes = VolumeServer.start(
-                VolumeServerConfig.defaults(HOST, List.of(DataDirectorySettings.of(data).withMaxVolumes(5000)))
-                        .withListeners(Listeners.anywhere(HOST))
-                        .withMasters(List.of(master.address()))
-                        .withPreStop(Duration.ZERO),
-                environment());
-        servers.push(volumes::close);
-        ServerSettings anywhere = new ServerSettings(HOST, Listeners.anywhere(HOST));
-        AtomicReference<LocalFiles> local = new AtomicReference<>();
-        filer = FilerServer.start(
-                FilerConfig.of(anywhere, List.of(master.address()), directory.resolve("filer")), environment(), local::set,
-                Optional.of(volumes));
-        servers.push(filer::close);
-        files = new LocalFileTree(local.get());
-        gateway = S3Server.start(new S3Config(anywhere, identities).withEvents(events).withOptions(options), local.get(), environment());
-        servers.push(gateway::close);
-    }
-
-    private ServerEnvironment environment() {
-        return new ServerEnvironment(
-                clock, Ticker.system(), random, RealDisk.create(), http, rpc, new PrometheusRegistry(), fatal -> { });
+        cluster = new ClusterBuilder(runtime::environment)
+                .add(ClusterBuilder.master(directory.resolve("master"), config -> config.withGrowth(ONE_VOLUME)))
+                .add(ClusterBuilder.volumeServer(Files.createDirectory(directory.resolve("data")), config -> config.withMaxVolumes(5000)))
+                .add(ClusterBuilder.filer(directory.resolve("filer"), identity()))
+                .start();
+        files = new LocalFileTree(cluster.files());
+        S3Config config = new S3Config(LOOPBACK, identities).withEvents(events).withOptions(options);
+        gateway = S3Server.start(config, cluster.files(), runtime.environment());
+        cluster.add(_ -> gateway.server(), runtime::environment);
     }
 
     static S3Cluster start(TestDirectory directory, Identities identities) throws IOException {
@@ -96,9 +52,9 @@ final class S3Cluster implements AutoCloseable {
 
     /** Starts another gateway, which reaches the filer over the network as {@code weed s3} does. */
     S3Server startGateway(UnaryOperator<S3Config> settings) throws IOException {
-        S3Config config = settings.apply(new S3Config(new ServerSettings(HOST, Listeners.anywhere(HOST)), Identities.NONE));
-        S3Server started = S3Server.start(config, List.of(filer.address()), environment());
-        servers.push(started::close);
+        S3Config config = settings.apply(new S3Config(LOOPBACK, Identities.NONE));
+        S3Server started = S3Server.start(config, List.of(cluster.filer().address()), runtime.environment());
+        cluster.add(_ -> started.server(), runtime::environment);
         return started;
     }
 
@@ -113,7 +69,7 @@ final class S3Cluster implements AutoCloseable {
 
     /** {@code host:port} of the filer. */
     String filer() {
-        return filer.address().http();
+        return cluster.filer().address().http();
     }
 
     /** What the gateway sees of the filer. */
@@ -127,9 +83,7 @@ final class S3Cluster implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        while (!servers.isEmpty()) servers.pop().close();
-        http.close();
-        rpc.close();
-        handlers.shutdownNow();
+        cluster.close();
+        runtime.close();
     }
 }

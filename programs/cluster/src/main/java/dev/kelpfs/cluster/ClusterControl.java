@@ -1,6 +1,8 @@
 package dev.kelpfs.cluster;
 
 import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.disk.real.RealDisk;
+import dev.kelpfs.filer.cluster.ClusterRuntime;
 import dev.kelpfs.identity.AccessKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -32,7 +34,7 @@ public final class ClusterControl implements Function<List<String>, Map<String, 
     private static final int ID_BYTES = 10;
     private static final int SECRET_BYTES = 20;
 
-    private final Runtimes runtimes;
+    private final ClusterRuntime runtimes;
     private final ConcurrentMap<String, LocalCluster> clusters = new ConcurrentHashMap<>();
     private final AtomicInteger lastNumber = new AtomicInteger();
 
@@ -40,7 +42,8 @@ public final class ClusterControl implements Function<List<String>, Map<String, 
     public ClusterControl() {
         NettySettings.apply();
         EarlyClasses.load();
-        runtimes = new Runtimes();
+        // The portable disk avoids native calls, which the host JVM would warn about.
+        runtimes = new ClusterRuntime(RealDisk.portable());
     }
 
     @Override

@@ -29,7 +29,7 @@ class BannedCallsTest {
                             || is(call, "java.time.Clock", "systemUTC")
                             || is(call, "java.time.InstantSource", "system"),
                     // Programs embed the clients and servers without saying what clock they have.
-                    Set.of("dev.kelpfs.cli", "dev.kelpfs.cluster.Runtimes", "dev.kelpfs.filerclient.FilerClientOptions",
+                    Set.of("dev.kelpfs.cli", "dev.kelpfs.filer.cluster.ClusterRuntime", "dev.kelpfs.filerclient.FilerClientOptions",
                             "dev.kelpfs.core.token.ClusterKey"),
                     "take a java.time.InstantSource; only cli wires the real clock"),
             new Ban(

@@ -46,7 +46,7 @@ class ModuleDependenciesTest {
                     "namespace")),
             Map.entry("filer", Set.of(
                     "core", "wire", "disk", "http", "content", "rpc", "serving", "client", "entry", "chunks", "filerclient", "filerstore",
-                    "remote", "namespace", "filesystem")),
+                    "remote", "namespace", "filesystem", "master", "volume")),
             Map.entry("identity", Set.of("core", "wire", "content", "entry", "filesystem")),
             Map.entry("s3", Set.of(
                     "core", "wire", "disk", "http", "content", "rpc", "serving", "client", "entry", "chunks", "filerclient", "filesystem",
@@ -89,6 +89,18 @@ class ModuleDependenciesTest {
         }
         assertThat(wrong).as("dependencies that are not allowed: move the code to a module that may use both, "
                 + "or turn the dependency around with an interface in the module that is used").isEmpty();
+    }
+
+    @Test
+    void filerUsesMasterAndVolumeServerOnlyForClusterWiring() {
+        Set<String> violations = new TreeSet<>();
+        for (JavaClass type : ProgramClasses.ALL) {
+            if (!moduleOf(type).equals("filer") || type.getPackageName().equals("dev.kelpfs.filer.cluster")) continue;
+            for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
+                if (Set.of("master", "volume").contains(moduleOf(dependency.getTargetClass()))) violations.add(dependency.getDescription());
+            }
+        }
+        assertThat(violations).isEmpty();
     }
 
     @Test

@@ -1,15 +1,18 @@
 package dev.kelpfs.console;
 
+import static dev.kelpfs.filer.cluster.ClusterBuilder.HOST;
+import static dev.kelpfs.filer.cluster.ClusterBuilder.LOOPBACK;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.function.UnaryOperator.identity;
 
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.tls.ClientTls;
 import dev.kelpfs.disk.real.RealDisk;
-import dev.kelpfs.filer.FilerConfig;
-import dev.kelpfs.filer.FilerServer;
+import dev.kelpfs.filer.cluster.Cluster;
+import dev.kelpfs.filer.cluster.ClusterBuilder;
+import dev.kelpfs.filer.cluster.ClusterRuntime;
 import dev.kelpfs.filesystem.LocalFileTree;
 import dev.kelpfs.filesystem.LocalFiles;
-import dev.kelpfs.http.HttpRuntime;
 import dev.kelpfs.identity.AccessKey;
 import dev.kelpfs.identity.Identities;
 import dev.kelpfs.identity.Identity;
@@ -20,29 +23,21 @@ import dev.kelpfs.identity.protocol.Service;
 import dev.kelpfs.identity.provider.ProviderTokens;
 import dev.kelpfs.identity.provider.WebDocuments;
 import dev.kelpfs.identity.stored.StoredIdentities;
-import dev.kelpfs.master.MasterConfig;
-import dev.kelpfs.master.MasterServer;
 import dev.kelpfs.rpc.ProcessFlags;
 import dev.kelpfs.rpc.RpcChannels;
-import dev.kelpfs.rpc.RpcRuntime;
 import dev.kelpfs.s3.S3Config;
 import dev.kelpfs.s3.S3Server;
 import dev.kelpfs.serving.Listeners;
 import dev.kelpfs.serving.Server;
 import dev.kelpfs.serving.ServerEnvironment;
-import dev.kelpfs.serving.ServerSettings;
 import dev.kelpfs.shell.Shell;
 import dev.kelpfs.shell.ShellContext;
 import dev.kelpfs.shell.ShellOptions;
 import dev.kelpfs.shell.client.Sleeper;
 import dev.kelpfs.shell.progress.ProgressScreen;
 import dev.kelpfs.testkit.net.PortPair;
-import dev.kelpfs.volume.DataDirectorySettings;
-import dev.kelpfs.volume.VolumeServer;
-import dev.kelpfs.volume.VolumeServerConfig;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.ByteArrayInputStream;
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -52,28 +47,18 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicReference;
 
 /** All servers of a cluster with a console in this process, on free ports. */
 final class ConsoleCluster implements AutoCloseable {
-    private static final String HOST = "127.0.0.1";
-    private static final int VOLUMES = 100;
-
+    private final ClusterRuntime runtime = new ClusterRuntime(RealDisk.create());
     private final InstantSource clock = InstantSource.system();
-    private final SecureRandom random = new SecureRandom();
-    private final ExecutorService handlers = Executors.newVirtualThreadPerTaskExecutor();
-    private final RpcRuntime rpc = RpcRuntime.start(1, handlers);
-    private final HttpRuntime http = HttpRuntime.start(1, clock, Ticker.system());
-    private final Deque<Closeable> servers = new ArrayDeque<>();
+    private final SecureRandom random = runtime.random();
+    private final Cluster cluster;
     /** The master names itself by its ports before it has them. */
     private final PortPair ports = PortPair.reserve();
     /** Of all servers. */
@@ -88,37 +73,31 @@ final class ConsoleCluster implements AutoCloseable {
 
     ConsoleCluster(Path directory) throws IOException {
         this.directory = directory;
-        master = MasterServer.start(MasterConfig.defaults(HOST, directory.resolve("master"))
-                .withListeners(new Listeners(HOST, ports.http(), ports.grpc(), HOST, OptionalInt.empty())), environment());
-        servers.push(master::close);
-        Server volumes = startVolumeServer(Files.createDirectory(directory.resolve("data")));
-        AtomicReference<LocalFiles> local = new AtomicReference<>();
-        Server filer = FilerServer.start(FilerConfig.of(anywhere(), List.of(master.address()), directory.resolve("filer")),
-                environment(), local::set, Optional.of(volumes));
-        servers.push(filer::close);
-        files = local.get();
-        gateway = S3Server.start(new S3Config(anywhere(), Identities.NONE), files, environment());
-        servers.push(gateway::close);
+        cluster = new ClusterBuilder(this::environment)
+                .add(ClusterBuilder.master(directory.resolve("master"),
+                        config -> config.withListeners(new Listeners(HOST, ports.http(), ports.grpc(), HOST, OptionalInt.empty()))))
+                .add(ClusterBuilder.volumeServer(Files.createDirectory(directory.resolve("data")), identity()))
+                .add(ClusterBuilder.filer(directory.resolve("filer"), identity()))
+                .start();
+        master = cluster.master().server();
+        files = cluster.files();
+        gateway = S3Server.start(new S3Config(LOOPBACK, Identities.NONE), files, environment());
+        cluster.add(_ -> gateway.server(), runtime::environment);
         firstKey = gateway.firstKey().orElseThrow();
         console = startConsole(ConsoleConfig.Options.USUAL);
     }
 
     Server startVolumeServer(Path data) throws IOException {
-        Server started = VolumeServer.start(
-                VolumeServerConfig.defaults(HOST, List.of(DataDirectorySettings.of(data).withMaxVolumes(VOLUMES)))
-                        .withListeners(Listeners.anywhere(HOST)).withMasters(List.of(master.address())).withPreStop(Duration.ZERO),
-                environment());
-        servers.push(started::close);
-        return started;
+        return cluster.add(ClusterBuilder.volumeServer(data, identity()), this::environment).server();
     }
 
     ConsoleServer startConsole(ConsoleConfig.Options options) throws IOException {
         ConsoleServer started = ConsoleServer.start(new ConsoleConfig(
-                anywhere(), Identities.NONE, List.of(master.address()),
+                LOOPBACK, Identities.NONE, List.of(master.address()),
                 () -> Optional.of(URI.create("http://" + gateway.server().address().http())), Optional.empty(),
                         Optional.of(directory.resolve("admin")), options),
                 files, environment());
-        servers.push(started.server()::close);
+        cluster.add(_ -> started.server(), runtime::environment);
         return started;
     }
 
@@ -147,19 +126,15 @@ final class ConsoleCluster implements AutoCloseable {
         ShellContext context = new ShellContext(new ByteArrayInputStream(line.getBytes(UTF_8)), out, out, false, directory, "10.0.0.9",
                 Ticker.system(), Sleeper.sleeping(), new ProgressScreen(out, () -> false, Ticker.system()), random, clock);
         ShellOptions options = new ShellOptions(List.of(master.address()), Optional.empty(), "", Duration.ofMinutes(1), ClientTls.NONE);
-        try (RpcChannels channels = new RpcChannels(rpc)) {
+        try (RpcChannels channels = new RpcChannels(runtime.rpc())) {
             return new Shell(options, context, channels, user).run();
         }
     }
 
-    private static ServerSettings anywhere() {
-        return new ServerSettings(HOST, Listeners.anywhere(HOST));
-    }
-
     private ServerEnvironment environment() {
-        PrometheusRegistry registry = new PrometheusRegistry();
-        metrics.add(registry);
-        return new ServerEnvironment(clock, Ticker.system(), random, RealDisk.create(), http, rpc, registry, fatal -> { })
+        ServerEnvironment environment = runtime.environment();
+        metrics.add(environment.metrics());
+        return environment
                 .withFlags(new ProcessFlags("1", "30GB 4.44 kelp-9", "server", List.of(
                         new ProcessFlags.Value("dir", "/da ta", ".", "environment"),
                         new ProcessFlags.Value("ip", "", "", "default"))));
@@ -167,10 +142,8 @@ final class ConsoleCluster implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        while (!servers.isEmpty()) servers.pop().close();
-        rpc.close();
-        http.close();
-        handlers.close();
+        cluster.close();
+        runtime.close();
         ports.close();
     }
 }

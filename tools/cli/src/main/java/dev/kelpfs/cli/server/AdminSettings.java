@@ -8,7 +8,6 @@ import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.config.TextFileReader;
-import dev.kelpfs.filesystem.LocalFiles;
 import dev.kelpfs.serving.Listeners;
 import dev.kelpfs.serving.SecuritySettings;
 import dev.kelpfs.serving.Server;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /** The settings of the console. Source: docs/protocol/command-line.md, weed admin. */
 final class AdminSettings {
@@ -68,14 +66,14 @@ final class AdminSettings {
         throw new StartException("-" + flags.name(flag) + " must be like https://s3.example.com, got " + url);
     }
 
-    /** @param files of the filer, which must start first @param link gets the address that logs in once */
-    static Component component(ConsoleConfig config, Supplier<LocalFiles> files, Consumer<String> link) {
-        return new Component(KIND, ROLE, environment -> started(ConsoleServer.start(config, files.get(), environment), link));
+    /** Uses the filer in this process, which must start first. @param link gets the address that logs in once */
+    static Component component(ConsoleConfig config, Consumer<String> link) {
+        return new Component(KIND, ROLE, context -> started(ConsoleServer.start(config, context.files(), context.environment()), link));
     }
 
     /** @param filers in other processes; none for those that the masters know */
     static Component component(ConsoleConfig config, List<ServerAddress> filers, Consumer<String> link) {
-        return new Component(KIND, ROLE, environment -> started(ConsoleServer.start(config, filers, environment), link));
+        return new Component(KIND, ROLE, context -> started(ConsoleServer.start(config, filers, context.environment()), link));
     }
 
     private static Server started(ConsoleServer console, Consumer<String> link) {

@@ -1,5 +1,6 @@
 package dev.kelpfs.cli.server;
 
+import dev.kelpfs.filer.cluster.ServerFactory;
 import dev.kelpfs.serving.Server;
 import dev.kelpfs.serving.ServerEnvironment;
 import java.io.IOException;
@@ -14,19 +15,19 @@ import java.util.function.Consumer;
  *     {@code security.toml}
  * @param companions start after the server
  */
-record Component(String kind, String role, Start start, List<Companion> companions) {
+record Component(String kind, String role, ServerFactory factory, List<Companion> companions) {
     Component {
         companions = List.copyOf(companions);
     }
 
-    Component(String kind, String role, Start start) {
-        this(kind, role, start, List.of());
+    Component(String kind, String role, ServerFactory factory) {
+        this(kind, role, factory, List.of());
     }
 
     /** The same, whose running server others in this process use. */
     Component startedInto(Consumer<Server> user) {
-        return new Component(kind, role, environment -> {
-            Server server = start.in(environment);
+        return new Component(kind, role, context -> {
+            Server server = factory.start(context);
             user.accept(server);
             return server;
         }, companions);
@@ -37,12 +38,5 @@ record Component(String kind, String role, Start start, List<Companion> companio
     interface Companion {
         /** @throws IOException if it cannot start; the message is for the user */
         AutoCloseable start(Server server, ServerEnvironment environment) throws IOException;
-    }
-
-    /** Starts the server. */
-    @FunctionalInterface
-    interface Start {
-        /** @throws IOException if it cannot start; the message is for the user */
-        Server in(ServerEnvironment environment) throws IOException;
     }
 }

@@ -5,7 +5,6 @@ import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.filer.FilerConfig;
-import dev.kelpfs.filesystem.LocalFiles;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.flags.FlagValues;
@@ -14,10 +13,8 @@ import dev.kelpfs.serving.SecuritySettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 /** {@code weed filer}. Source: docs/protocol/command-line.md, weed filer. */
@@ -104,25 +101,22 @@ public final class FilerCommand implements ServingCommand {
                 directory(invocation, configuration, flags.text("defaultStoreDir")),
                 flags.optionalPort("port.readonly"), flags.text("dataCenter"), flags.text("rack"),
                 flags.isOn("allowUntrustedRemoteEndpoints")));
-        AtomicReference<LocalFiles> files = new AtomicReference<>();
-        StandbyFiler standby = new StandbyFiler(config);
-        Component filer = FilerNotifications.of(
-                new Component(ROLE, ROLE, environment -> standby.start(environment, files::set, Optional.empty())), configuration);
+        Component filer = FilerNotifications.of(new Component(ROLE, ROLE, new StandbyFiler(config)), configuration);
         List<Component> components = new ArrayList<>(List.of(filer));
         ScopedFlags s3Flags = new ScopedFlags(invocation.flags(), ServerCommand.S3);
         if (flags.isOn("s3")) {
             S3Config s3 = S3Settings.config(s3Flags, configuration, invocation.context(), hosts.of(s3Flags).settings(s3Flags, 0, security));
-            components.add(S3Settings.component(s3, files::get, invocation.context().out()));
+            components.add(S3Settings.component(s3, invocation.context().out()));
         }
         if (flags.isOn("webdav")) {
             components.add(WebDavSettings.component(WebDavSettings.config(
                     new ScopedFlags(invocation.flags(), ServerCommand.WEBDAV), invocation.context(), hosts, security,
-                    S3Settings.identities(s3Flags, invocation.context())), files::get));
+                    S3Settings.identities(s3Flags, invocation.context()))));
         }
         if (flags.isOn("sftp")) {
             components.add(SftpSettings.component(SftpSettings.config(
                     new ScopedFlags(invocation.flags(), ServerCommand.SFTP), invocation.context(), hosts, security,
-                    S3Settings.identities(s3Flags, invocation.context())), files::get));
+                    S3Settings.identities(s3Flags, invocation.context()))));
         }
         return components;
     }

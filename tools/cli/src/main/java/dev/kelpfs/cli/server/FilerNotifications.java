@@ -27,7 +27,7 @@ final class FilerNotifications {
             throw new StartException(String.valueOf(wrong.getMessage()), wrong);
         }
         if (queues.isEmpty()) return filer;
-        return new Component(filer.kind(), filer.role(), filer.start(), List.of((server, environment) -> {
+        return new Component(filer.kind(), filer.role(), filer.factory(), List.of((server, environment) -> {
             Notifications notifications = start(server, queues, environment);
             FollowerMetrics.register(environment.metrics(), notifications::status);
             return notifications;

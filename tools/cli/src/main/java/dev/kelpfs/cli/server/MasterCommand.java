@@ -3,12 +3,12 @@ package dev.kelpfs.cli.server;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.core.config.Configuration;
+import dev.kelpfs.filer.cluster.ServerFactory;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.flags.FlagValues;
 import dev.kelpfs.master.MasterConfig;
 import dev.kelpfs.master.MasterKeys;
-import dev.kelpfs.master.MasterServer;
 import dev.kelpfs.serving.SecuritySettings;
 import java.util.List;
 import java.util.Set;
@@ -71,8 +71,7 @@ public final class MasterCommand implements ServingCommand {
     }
 
     static Component component(MasterConfig config) {
-        return new Component("master", ROLE, environment -> MasterServer.start(config, environment),
-                MaintenanceScripts.of(config.maintenance()));
+        return new Component("master", ROLE, ServerFactory.master(config), MaintenanceScripts.of(config.maintenance()));
     }
 
     static MasterConfig config(Invocation invocation, Configuration configuration) throws StartException {

@@ -69,7 +69,7 @@ public final class MasterFollowerCommand implements ServingCommand {
     @Override
     public List<Component> components(Invocation invocation, Configuration configuration) throws StartException {
         MasterFollowerConfig config = config(invocation, configuration);
-        return List.of(new Component(name(), "master", environment -> MasterFollowerServer.start(config, environment)));
+        return List.of(new Component(name(), "master", context -> MasterFollowerServer.start(config, context.environment())));
     }
 
     static MasterFollowerConfig config(Invocation invocation, Configuration configuration) throws StartException {

@@ -7,7 +7,6 @@ import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.core.tls.TlsSettings;
-import dev.kelpfs.filesystem.LocalFiles;
 import dev.kelpfs.identity.AccessKey;
 import dev.kelpfs.identity.action.IamApi;
 import dev.kelpfs.identity.Identities;
@@ -36,7 +35,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
 
 /** The settings of the S3 gateway, and the message with its first access key. Source: docs/protocol/s3.md, Identities. */
 final class S3Settings {
@@ -198,14 +196,15 @@ final class S3Settings {
         }
     }
 
-    /** @param files of the filer, which must start first */
-    static Component component(S3Config config, Supplier<LocalFiles> files, PrintStream out) {
-        return new Component("S3 gateway", ROLE, environment -> started(S3Server.start(config, files.get(), environment), config, out));
+    /** Uses the filer in this process, which must start first. */
+    static Component component(S3Config config, PrintStream out) {
+        return new Component("S3 gateway", ROLE,
+                context -> started(S3Server.start(config, context.files(), context.environment()), config, out));
     }
 
     /** @param filers in other processes */
     static Component component(S3Config config, List<ServerAddress> filers, PrintStream out) {
-        return new Component("S3 gateway", ROLE, environment -> started(S3Server.start(config, filers, environment), config, out));
+        return new Component("S3 gateway", ROLE, context -> started(S3Server.start(config, filers, context.environment()), config, out));
     }
 
     /** Prints a new access key to the terminal, not to a log that is kept. */

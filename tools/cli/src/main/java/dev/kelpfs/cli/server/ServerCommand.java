@@ -3,11 +3,9 @@ package dev.kelpfs.cli.server;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.core.config.Configuration;
-import dev.kelpfs.filesystem.LocalFiles;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.flags.FlagValues;
-import dev.kelpfs.serving.Server;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,26 +93,19 @@ public final class ServerCommand implements ServingCommand {
         CombinedSettings settings = new CombinedSettings(invocation, configuration);
         List<Component> components = new ArrayList<>();
         settings.master().map(MasterCommand::component).ifPresent(components::add);
-        AtomicReference<Server> volumes = new AtomicReference<>();
-        settings.volume().map(VolumeCommand::component).map(component -> component.startedInto(volumes::set)).ifPresent(components::add);
-        AtomicReference<LocalFiles> files = new AtomicReference<>();
-        Optional<Component> filer = settings.filer().map(config -> new Component("filer", "filer",
-                starting(new StandbyFiler(config), files, volumes)));
+        settings.volume().map(VolumeCommand::component).ifPresent(components::add);
+        Optional<Component> filer = settings.filer().map(config -> new Component("filer", "filer", new StandbyFiler(config)));
         if (filer.isPresent()) components.add(FilerNotifications.of(filer.get(), configuration));
         AtomicReference<Optional<URI>> gateway = new AtomicReference<>(Optional.empty());
-        settings.s3().map(config -> S3Settings.component(config, files::get, invocation.context().out())
+        settings.s3().map(config -> S3Settings.component(config, invocation.context().out())
                 .startedInto(started -> gateway.set(Optional.of(URI.create(S3Settings.url(started, config)))))).ifPresent(components::add);
-        settings.webDav().map(config -> WebDavSettings.component(config, files::get)).ifPresent(components::add);
-        settings.sftp().map(config -> SftpSettings.component(config, files::get)).ifPresent(components::add);
+        settings.webDav().map(WebDavSettings::component).ifPresent(components::add);
+        settings.sftp().map(SftpSettings::component).ifPresent(components::add);
         AtomicReference<String> link = new AtomicReference<>("");
-        settings.console(gateway::get).map(config -> AdminSettings.component(config, files::get, link::set)).ifPresent(components::add);
+        settings.console(gateway::get).map(config -> AdminSettings.component(config, link::set)).ifPresent(components::add);
         FlagValues flags = invocation.flags();
         boolean isS3Secure = !flags.text("s3.cert.file").isEmpty() && flags.integer("s3.port.https") == 0;
         return StartMessage.after(components, isS3Secure, settings.place(), link::get, invocation.context().out());
-    }
-
-    private static Component.Start starting(StandbyFiler filer, AtomicReference<LocalFiles> files, AtomicReference<Server> volumes) {
-        return environment -> filer.start(environment, files::set, Optional.ofNullable(volumes.get()));
     }
 
     static List<Flag> flagList() {

@@ -6,6 +6,7 @@ import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.logging.Severity;
 import dev.kelpfs.core.KelpVersion;
+import dev.kelpfs.filer.cluster.Cluster;
 import dev.kelpfs.namespace.store.external.DatabaseInUseException;
 import dev.kelpfs.http.HttpRuntime;
 import dev.kelpfs.rpc.ProcessFlags;
@@ -49,7 +50,7 @@ final class ServerProcess implements AutoCloseable {
     private final ConfigurationReloader reload;
     /** Whether HUP reaches this process. */
     private final boolean reloads;
-    private final Deque<Server> running = new ArrayDeque<>();
+    private final Cluster cluster = new Cluster();
     private final Deque<AutoCloseable> companions = new ArrayDeque<>();
     private final AtomicBoolean failed = new AtomicBoolean();
     private final FutureTask<Runtimes> runtimes;
@@ -126,7 +127,7 @@ final class ServerProcess implements AutoCloseable {
      * @return false if this process was told to stop before
      */
     private boolean start(Component component) throws StartException {
-        if (running.isEmpty()) announce();
+        if (cluster.members().isEmpty()) announce();
         Runtimes shared = awaitRuntimes();
         ServerEnvironment environment = new ServerEnvironment(
                 context.clock(), context.ticker(), context.random().get(), context.disk().get(),
@@ -134,7 +135,6 @@ final class ServerProcess implements AutoCloseable {
         try {
             Optional<Server> server = startWhenFree(component, environment);
             if (server.isEmpty()) return false;
-            running.push(server.get());
             reload.add(server.get()::guardBy, server.get()::reload);
             for (Component.Companion companion : component.companions()) companions.push(companion.start(server.get(), environment));
             return true;
@@ -148,7 +148,7 @@ final class ServerProcess implements AutoCloseable {
         String problem = "";
         while (true) {
             try {
-                return Optional.of(component.start().in(environment));
+                return Optional.of(cluster.add(component.factory(), () -> environment).server());
             } catch (IOException cannot) {
                 // While it waits, the database may also be away for a time.
                 if (problem.isEmpty() && !(cannot instanceof DatabaseInUseException)) throw cannot;
@@ -204,8 +204,8 @@ final class ServerProcess implements AutoCloseable {
         while (!companions.isEmpty()) close(companions.pop());
         // A volume server continues to serve for some seconds after it has left the cluster. The master gives up its
         // leadership before that, in case the process is killed meanwhile.
-        if (served) running.forEach(Server::leave);
-        while (!running.isEmpty()) running.pop().close();
+        if (served) cluster.leave();
+        cluster.close();
         Runtimes shared = awaitRuntimes();
         shared.rpc().close();
         shared.http().close();

@@ -4,7 +4,6 @@ import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.config.LocalPath;
-import dev.kelpfs.filesystem.LocalFiles;
 import dev.kelpfs.identity.Identities;
 import dev.kelpfs.serving.SecuritySettings;
 import dev.kelpfs.serving.ServerSettings;
@@ -17,7 +16,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /** The settings of the SFTP server. Source: docs/sftp.md, Users. */
 final class SftpSettings {
@@ -85,13 +83,13 @@ final class SftpSettings {
         return context.files().read(file).orElseThrow(() -> new IOException("there is no file " + file));
     }
 
-    /** @param files of the filer, which must start first */
-    static Component component(SftpConfig config, Supplier<LocalFiles> files) {
-        return new Component(KIND, ROLE, environment -> SftpServer.start(config, files.get(), environment));
+    /** Uses the filer in this process, which must start first. */
+    static Component component(SftpConfig config) {
+        return new Component(KIND, ROLE, context -> SftpServer.start(config, context.files(), context.environment()));
     }
 
     /** @param filers in other processes */
     static Component component(SftpConfig config, List<ServerAddress> filers) {
-        return new Component(KIND, ROLE, environment -> SftpServer.start(config, filers, environment));
+        return new Component(KIND, ROLE, context -> SftpServer.start(config, filers, context.environment()));
     }
 }

@@ -2,16 +2,14 @@ package dev.kelpfs.cli.server;
 
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.filer.FilerConfig;
-import dev.kelpfs.filer.FilerServer;
-import dev.kelpfs.filesystem.LocalFiles;
+import dev.kelpfs.filer.cluster.ServerFactory;
+import dev.kelpfs.filer.cluster.StartContext;
 import dev.kelpfs.namespace.store.external.DatabaseInUseException;
 import dev.kelpfs.serving.ForwardedPorts;
 import dev.kelpfs.serving.Listeners;
 import dev.kelpfs.serving.Server;
-import dev.kelpfs.serving.ServerEnvironment;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * A filer that may find its names in use by another one. Until it can have them, its ports lead to that one. {@link ServerProcess} starts
  * it again and again meanwhile.
  */
-final class StandbyFiler {
+final class StandbyFiler implements ServerFactory {
     private static final Logger LOG = LoggerFactory.getLogger(StandbyFiler.class);
 
     private final FilerConfig config;
@@ -30,13 +28,11 @@ final class StandbyFiler {
     }
 
     /** @throws DatabaseInUseException while another filer has the names */
-    Server start(ServerEnvironment environment, Consumer<LocalFiles> embedded, Optional<Server> volumes) throws IOException {
+    @Override
+    public Server start(StartContext context) throws IOException {
         try {
-            return FilerServer.start(config, environment, files -> {
-                // The filer has its names, and is about to open these ports itself.
-                close();
-                embedded.accept(files);
-            }, volumes);
+            // Release the forwarded ports just before the filer binds them.
+            return ServerFactory.filer(config, this::close).start(context);
         } catch (DatabaseInUseException used) {
             if (used.owner().isPresent()) forwardTo(used.owner().get());
             throw used;

@@ -37,9 +37,9 @@ final class StartMessage {
         for (int i = 0; i < components.size(); i++) {
             boolean isLast = i == components.size() - 1;
             Component component = components.get(i);
-            announced.add(new Component(component.kind(), component.role(), environment -> {
-                Server server = component.start().in(environment);
-                boolean isSecure = component.kind().equals("S3 gateway") ? isS3Secure : environment.tls().http().isPresent();
+            announced.add(new Component(component.kind(), component.role(), context -> {
+                Server server = component.factory().start(context);
+                boolean isSecure = component.kind().equals("S3 gateway") ? isS3Secure : context.environment().tls().http().isPresent();
                 message.started(component.kind(), (isSecure ? "https://" : "http://") + server.address().http(), isLast);
                 return server;
             }, component.companions()));

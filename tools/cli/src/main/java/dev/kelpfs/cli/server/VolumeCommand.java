@@ -4,11 +4,11 @@ import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.config.Configuration;
+import dev.kelpfs.filer.cluster.ServerFactory;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.flags.FlagValues;
 import dev.kelpfs.serving.SecuritySettings;
-import dev.kelpfs.volume.VolumeServer;
 import dev.kelpfs.volume.VolumeServerConfig;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -78,7 +78,7 @@ public final class VolumeCommand implements ServingCommand {
     }
 
     static Component component(VolumeServerConfig config) {
-        return new Component("volume server", ROLE, environment -> VolumeServer.start(config, environment));
+        return new Component("volume server", ROLE, ServerFactory.volumeServer(config));
     }
 
     static VolumeServerConfig config(Invocation invocation, Configuration configuration) throws StartException {

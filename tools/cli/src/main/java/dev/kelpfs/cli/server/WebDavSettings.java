@@ -10,7 +10,6 @@ import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.tls.TlsSettings;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.EntryPathException;
-import dev.kelpfs.filesystem.LocalFiles;
 import dev.kelpfs.identity.Identities;
 import dev.kelpfs.serving.SecuritySettings;
 import dev.kelpfs.serving.ServerSettings;
@@ -19,7 +18,6 @@ import dev.kelpfs.webdav.WebDavServer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /** The settings of the WebDAV server. Source: docs/webdav.md, Logins. */
 final class WebDavSettings {
@@ -76,13 +74,13 @@ final class WebDavSettings {
         }
     }
 
-    /** @param files of the filer, which must start first */
-    static Component component(WebDavConfig config, Supplier<LocalFiles> files) {
-        return new Component(KIND, ROLE, environment -> WebDavServer.start(config, files.get(), environment));
+    /** Uses the filer in this process, which must start first. */
+    static Component component(WebDavConfig config) {
+        return new Component(KIND, ROLE, context -> WebDavServer.start(config, context.files(), context.environment()));
     }
 
     /** @param filers in other processes */
     static Component component(WebDavConfig config, List<ServerAddress> filers) {
-        return new Component(KIND, ROLE, environment -> WebDavServer.start(config, filers, environment));
+        return new Component(KIND, ROLE, context -> WebDavServer.start(config, filers, context.environment()));
     }
 }

@@ -1,26 +1,27 @@
 package dev.kelpfs.cli.cluster;
 
+import static dev.kelpfs.filer.cluster.ClusterBuilder.HOST;
+import static java.util.function.UnaryOperator.identity;
+
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.tls.ClientTls;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.real.RealDisk;
-import dev.kelpfs.filer.FilerConfig;
-import dev.kelpfs.filer.FilerServer;
+import dev.kelpfs.filer.cluster.Cluster;
+import dev.kelpfs.filer.cluster.ClusterBuilder;
+import dev.kelpfs.filer.cluster.ClusterRuntime;
+import dev.kelpfs.filer.cluster.Member;
+import dev.kelpfs.filer.cluster.ServerFactory;
 import dev.kelpfs.filesystem.LocalFiles;
-import dev.kelpfs.http.HttpRuntime;
 import dev.kelpfs.master.Maintenance;
-import dev.kelpfs.master.MasterConfig;
-import dev.kelpfs.master.MasterServer;
 import dev.kelpfs.master.repair.EncodingSettings;
 import dev.kelpfs.master.repair.RepairSettings;
 import dev.kelpfs.rpc.RpcChannels;
-import dev.kelpfs.rpc.RpcRuntime;
 import dev.kelpfs.serving.Listeners;
 import dev.kelpfs.serving.Server;
 import dev.kelpfs.serving.ServerEnvironment;
-import dev.kelpfs.serving.ServerSettings;
 import dev.kelpfs.shell.Shell;
 import dev.kelpfs.shell.ShellContext;
 import dev.kelpfs.shell.ShellOptions;
@@ -29,15 +30,11 @@ import dev.kelpfs.shell.progress.ProgressScreen;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.testkit.net.PortPair;
-import dev.kelpfs.volume.DataDirectorySettings;
 import dev.kelpfs.volume.ServerIdentity;
-import dev.kelpfs.volume.VolumeServer;
-import dev.kelpfs.volume.VolumeServerConfig;
 import dev.kelpfs.wire.master.RackInfo;
 import dev.kelpfs.wire.master.SeaweedGrpc;
 import dev.kelpfs.wire.master.TopologyInfo;
 import dev.kelpfs.wire.master.VolumeListRequest;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -52,11 +49,9 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,34 +59,30 @@ import org.jspecify.annotations.Nullable;
  * for tests that need no crash of a process.
  */
 public final class InProcessCluster implements AutoCloseable {
-    private static final String HOST = "127.0.0.1";
     private static final int SLOTS = 50;
 
     /** For a master that repairs nothing by itself. */
     static final Maintenance NO_REPAIR = repairAfter(Duration.ZERO);
 
     private final TestDirectory directory;
-    private final Disk disk;
-    private final AtomicReference<LocalFiles> files = new AtomicReference<>();
-    private final SecureRandom random = new SecureRandom();
-    private final ExecutorService handlers = Executors.newVirtualThreadPerTaskExecutor();
-    private final RpcRuntime rpc = RpcRuntime.start(2, handlers);
-    private final RpcChannels channels = new RpcChannels(rpc);
-    private final HttpRuntime http = HttpRuntime.start(2, InstantSource.system(), Ticker.system());
+    private final ClusterRuntime runtime;
+    private final RpcChannels channels;
+    private final Cluster cluster;
     private final Server master;
     private final List<Node> servers = new ArrayList<>();
     private @Nullable Server filer;
+    private @Nullable LocalFiles files;
 
     /** A volume server that can stop and come back at the same ports. */
     public final class Node {
         private final String name;
-        private final String rack;
         private final PortPair ports = PortPair.reserve();
-        private @Nullable Server running;
+        private final Member member;
 
-        private Node(String name, String rack) {
+        private Node(String name, String rack) throws IOException {
             this.name = name;
-            this.rack = rack;
+            this.member = add(ClusterBuilder.volumeServer(Files.createDirectory(data()), config -> config.withMaxVolumes(SLOTS)
+                    .withListeners(Listeners.on(HOST, ports.http())).withIdentity(ServerIdentity.NONE.in("dc", rack))));
         }
 
         public Path data() {
@@ -109,25 +100,16 @@ public final class InProcessCluster implements AutoCloseable {
         }
 
         public void start() throws IOException {
-            running = VolumeServer.start(
-                    VolumeServerConfig.defaults(HOST, List.of(DataDirectorySettings.of(data()).withMaxVolumes(SLOTS)))
-                            .withListeners(Listeners.on(HOST, ports.http())).withMasters(List.of(master.address()))
-                            .withPreStop(Duration.ZERO).withIdentity(ServerIdentity.NONE.in("dc", rack)),
-                    environment());
+            member.start();
         }
 
         public boolean isRunning() {
-            return running != null;
+            return member.running().isPresent();
         }
 
         /** Any thread. */
         public void stop() {
-            Server stopping;
-            synchronized (this) {
-                stopping = running;
-                running = null;
-            }
-            if (stopping != null) stopping.close();
+            member.stop();
         }
     }
 
@@ -147,11 +129,11 @@ public final class InProcessCluster implements AutoCloseable {
 
     private InProcessCluster(TestDirectory directory, Maintenance maintenance, Disk disk) throws IOException {
         this.directory = directory;
-        this.disk = disk;
-        this.master = MasterServer.start(
-                MasterConfig.defaults(HOST, directory.resolve("master")).withListeners(Listeners.anywhere(HOST))
-                        .withMaintenance(maintenance),
-                environment());
+        this.runtime = new ClusterRuntime(disk, InstantSource.system(), 2);
+        this.channels = new RpcChannels(runtime.rpc());
+        this.cluster = new ClusterBuilder(runtime::environment)
+                .add(ClusterBuilder.master(directory.resolve("master"), config -> config.withMaintenance(maintenance))).start();
+        this.master = cluster.master().server();
     }
 
     /** @param wait how long a copy must be missing until the master repairs it; zero for ever */
@@ -163,32 +145,33 @@ public final class InProcessCluster implements AutoCloseable {
 
     /** What its servers run in. */
     public ServerEnvironment environment() {
-        return new ServerEnvironment(
-                InstantSource.system(), Ticker.system(), random, disk, http, rpc, new PrometheusRegistry(), _ -> { });
+        return runtime.environment();
+    }
+
+    /** Starts a server that stops with this cluster. */
+    public Member add(ServerFactory factory) throws IOException {
+        return cluster.add(factory, runtime::environment);
     }
 
     public Node startServer(String name, String rack) throws IOException {
         Node server = new Node(name, rack);
-        Files.createDirectory(server.data());
-        server.start();
         servers.add(server);
         return server;
     }
 
     /** Starts a filer, and waits until the shell finds it by the master. */
     public Server startFiler() throws IOException, InterruptedException {
-        Server started = FilerServer.start(
-                FilerConfig.of(new ServerSettings(HOST, Listeners.anywhere(HOST)), List.of(master.address()), directory.resolve("names")),
-                environment(), files::set);
+        Server started = add(ClusterBuilder.filer(directory.resolve("names"), identity()).withoutLocalVolumes()).server();
         filer = started;
+        files = cluster.files();
         Await.until("the master knows the filer", Await.LONGEST, () -> shell("fs.pwd; fs.ls /").done());
         return started;
     }
 
     /** Starts another filer, with names of its own. The caller closes it. */
     Server startFiler(String group) throws IOException {
-        return FilerServer.start(FilerConfig.of(new ServerSettings(HOST, Listeners.anywhere(HOST)), List.of(master.address()),
-                directory.resolve("names of " + group)).withGroup(group), environment(), _ -> { });
+        return add(ClusterBuilder.filer(directory.resolve("names of " + group), config -> config.withGroup(group)).withoutLocalVolumes())
+                .server();
     }
 
     /** The address of the filer, which must have been started. */
@@ -200,7 +183,7 @@ public final class InProcessCluster implements AutoCloseable {
 
     /** The files of the filer, as gateways in its process get them. */
     public LocalFiles files() {
-        return files.get();
+        return Objects.requireNonNull(files, "no filer was started");
     }
 
     public List<Node> servers() {
@@ -225,7 +208,7 @@ public final class InProcessCluster implements AutoCloseable {
     }
 
     public SecureRandom random() {
-        return random;
+        return runtime.random();
     }
 
     /** The cluster as the master describes it. */
@@ -258,7 +241,7 @@ public final class InProcessCluster implements AutoCloseable {
     /** @param environment settings of {@code notification.toml}, such as {@code WEED_NOTIFICATION_WEBHOOK_ENABLED} */
     Ended shell(String line, ByteArrayOutputStream out, Map<String, String> environment) throws IOException, InterruptedException {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        try (RpcChannels channels = new RpcChannels(rpc)) {
+        try (RpcChannels channels = new RpcChannels(runtime.rpc())) {
             boolean done = new Shell(
                     new ShellOptions(List.of(master.address()), Optional.empty(), "", Duration.ofSeconds(30), ClientTls.NONE,
                             () -> Configuration.of(environment)),
@@ -273,13 +256,9 @@ public final class InProcessCluster implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        if (filer != null) filer.close();
-        for (Node server : servers) server.stop();
-        master.close();
+        cluster.close();
         channels.close();
-        http.close();
-        rpc.close();
-        handlers.shutdownNow();
+        runtime.close();
         for (Node server : servers) server.ports.close();
     }
 }

@@ -1,15 +1,15 @@
 package dev.kelpfs.cli.rules;
 
+import static dev.kelpfs.filer.cluster.ClusterBuilder.LOOPBACK;
+
 import dev.kelpfs.cli.cluster.InProcessCluster;
 import dev.kelpfs.disk.Disk;
+import dev.kelpfs.filer.cluster.Member;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerClientOptions;
 import dev.kelpfs.identity.Identities;
 import dev.kelpfs.s3.S3Config;
 import dev.kelpfs.s3.S3Server;
-import dev.kelpfs.serving.Listeners;
-import dev.kelpfs.serving.Server;
-import dev.kelpfs.serving.ServerSettings;
 import dev.kelpfs.sftp.SftpConfig;
 import dev.kelpfs.sftp.SftpServer;
 import dev.kelpfs.sftp.user.UsersFile;
@@ -29,7 +29,6 @@ final class RuledCluster implements AutoCloseable {
     static final String USER = "tester";
     static final String SECRET = "rain-at-noon";
 
-    private static final String HOST = "127.0.0.1";
     private static final String IDENTITIES = """
             {"identities": [{"name": "tester", "credentials": [{"accessKey": "tester", "secretKey": "rain-at-noon"}],
               "policyNames": ["ruled"]}],
@@ -59,27 +58,20 @@ final class RuledCluster implements AutoCloseable {
         open(new HadoopDoor(cluster.filer()));
         Identities identities =
                 Identities.parse(IDENTITIES.formatted(POLICY.replace("\n", " ").replace("\"", "\\\"")), _ -> "");
-        S3Config s3 = new S3Config(anywhere(), identities);
-        S3Server near = S3Server.start(s3, cluster.files(), cluster.environment());
-        parts.push(near);
-        S3Server apart = S3Server.start(s3, List.of(cluster.filer()), cluster.environment());
-        parts.push(apart);
-        open(new S3Door("S3", near.server().address().httpPort()));
-        open(new S3Door("S3 apart", apart.server().address().httpPort()));
-        Server dav = WebDavServer.start(new WebDavConfig(anywhere(), identities), cluster.files(), cluster.environment());
-        parts.push(dav);
+        S3Config s3 = new S3Config(LOOPBACK, identities);
+        Member near = cluster.add(context -> S3Server.start(s3, context.files(), context.environment()).server());
+        Member apart = cluster.add(context -> S3Server.start(s3, List.of(cluster.filer()), context.environment()).server());
+        open(new S3Door("S3", near.address().httpPort()));
+        open(new S3Door("S3 apart", apart.address().httpPort()));
+        Member dav = cluster.add(
+                context -> WebDavServer.start(new WebDavConfig(LOOPBACK, identities), context.files(), context.environment()));
         open(new DavDoor(dav.address().httpPort()));
-        Server sftp = SftpServer.start(
-                new SftpConfig(anywhere(), identities, () -> UsersFile.parse("[]"), List.of(), List.of(), new SftpConfig.Logins(
+        Member sftp = cluster.add(context -> SftpServer.start(
+                new SftpConfig(LOOPBACK, identities, () -> UsersFile.parse("[]"), List.of(), List.of(), new SftpConfig.Logins(
                         Set.of("password"), 6, "", Duration.ofMinutes(2), Duration.ZERO)),
-                List.of(cluster.filer()), cluster.environment());
-        parts.push(sftp);
+                List.of(cluster.filer()), context.environment()));
         open(new SftpDoor(sftp.address().httpPort()));
         if (MountDoor.isPossible()) open(new MountDoor(filer, directory.resolve("mounted"), directory.resolve("unstored")));
-    }
-
-    private static ServerSettings anywhere() {
-        return new ServerSettings(HOST, Listeners.anywhere(HOST));
     }
 
     private void open(Door door) {

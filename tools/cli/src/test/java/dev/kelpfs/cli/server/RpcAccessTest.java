@@ -1,32 +1,25 @@
 package dev.kelpfs.cli.server;
 
+import static java.util.function.UnaryOperator.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
-import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.tls.ClientTls;
 import dev.kelpfs.core.token.TokenKey;
 import dev.kelpfs.disk.real.RealDisk;
-import dev.kelpfs.filer.FilerConfig;
-import dev.kelpfs.filer.FilerServer;
-import dev.kelpfs.http.HttpRuntime;
-import dev.kelpfs.master.MasterConfig;
-import dev.kelpfs.master.MasterServer;
+import dev.kelpfs.filer.cluster.Cluster;
+import dev.kelpfs.filer.cluster.ClusterBuilder;
+import dev.kelpfs.filer.cluster.ClusterRuntime;
+import dev.kelpfs.filer.cluster.Member;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.rpc.RpcRuntime;
-import dev.kelpfs.serving.Listeners;
 import dev.kelpfs.serving.RightsTables;
 import dev.kelpfs.serving.SecuritySettings;
 import dev.kelpfs.serving.Server;
-import dev.kelpfs.serving.ServerEnvironment;
-import dev.kelpfs.serving.ServerSettings;
 import dev.kelpfs.serving.TokenSettings;
 import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
-import dev.kelpfs.volume.DataDirectorySettings;
-import dev.kelpfs.volume.VolumeServer;
-import dev.kelpfs.volume.VolumeServerConfig;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
@@ -38,23 +31,18 @@ import io.grpc.reflection.v1.ServerReflectionGrpc;
 import io.grpc.reflection.v1.ServerReflectionRequest;
 import io.grpc.reflection.v1.ServerReflectionResponse;
 import io.grpc.stub.StreamObserver;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Files;
-import java.security.SecureRandom;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -63,39 +51,27 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Every gRPC method of all servers refuses callers that are not known. */
 @ExtendWith(TestDirectories.class)
 class RpcAccessTest {
-    private static final String HOST = "127.0.0.1";
     private static final SecuritySettings ELSEWHERE = SecuritySettings.OPEN.withWhiteList("10.1.2.3");
     private static final TokenSettings KEY = TokenSettings.of("secret", "");
 
-    private final ExecutorService handlers = Executors.newVirtualThreadPerTaskExecutor();
-    private final RpcRuntime rpc = RpcRuntime.start(1, handlers);
-    private final HttpRuntime http = HttpRuntime.start(1, InstantSource.system(), Ticker.system());
-    private final List<Server> servers = new ArrayList<>();
+    private final ClusterRuntime runtime = new ClusterRuntime(RealDisk.create());
+    private final RpcRuntime rpc = runtime.rpc();
+    private Cluster cluster = new Cluster();
+    private List<Server> servers = List.of();
 
     @AfterEach
     void stop() {
-        servers.reversed().forEach(Server::close);
-        http.close();
-        rpc.close();
-        handlers.shutdownNow();
-    }
-
-    private ServerEnvironment environment() {
-        return new ServerEnvironment(InstantSource.system(), Ticker.system(), new SecureRandom(), RealDisk.create(), http, rpc,
-                new PrometheusRegistry(), _ -> { });
+        cluster.close();
+        runtime.close();
     }
 
     private void start(TestDirectory directory) throws IOException {
-        Server master = MasterServer.start(
-                MasterConfig.defaults(HOST, directory.resolve("master")).withListeners(Listeners.anywhere(HOST)), environment());
-        servers.add(master);
-        servers.add(VolumeServer.start(
-                VolumeServerConfig.defaults(HOST, List.of(DataDirectorySettings.of(Files.createDirectory(directory.resolve("data")))))
-                        .withListeners(Listeners.anywhere(HOST)).withMasters(List.of(master.address())).withPreStop(Duration.ZERO),
-                environment()));
-        servers.add(FilerServer.start(
-                FilerConfig.of(new ServerSettings(HOST, Listeners.anywhere(HOST)), List.of(master.address()), directory.resolve("names")),
-                environment()));
+        cluster = new ClusterBuilder(runtime::environment)
+                .add(ClusterBuilder.master(directory.resolve("master"), identity()))
+                .add(ClusterBuilder.volumeServer(Files.createDirectory(directory.resolve("data")), identity()))
+                .add(ClusterBuilder.filer(directory.resolve("names"), identity()).withoutLocalVolumes())
+                .start();
+        servers = cluster.members().stream().map(Member::server).toList();
     }
 
     /** What a call with an empty message ends in. A refused one does nothing. */

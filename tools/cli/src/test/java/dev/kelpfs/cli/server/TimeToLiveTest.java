@@ -1,23 +1,15 @@
 package dev.kelpfs.cli.server;
 
+import static java.util.function.UnaryOperator.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kelpfs.core.Ticker;
 import dev.kelpfs.disk.real.RealDisk;
-import dev.kelpfs.http.HttpRuntime;
-import dev.kelpfs.master.MasterConfig;
-import dev.kelpfs.master.MasterServer;
-import dev.kelpfs.rpc.RpcRuntime;
-import dev.kelpfs.serving.Listeners;
-import dev.kelpfs.serving.Server;
-import dev.kelpfs.serving.ServerEnvironment;
+import dev.kelpfs.filer.cluster.Cluster;
+import dev.kelpfs.filer.cluster.ClusterBuilder;
+import dev.kelpfs.filer.cluster.ClusterRuntime;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
-import dev.kelpfs.volume.DataDirectorySettings;
-import dev.kelpfs.volume.VolumeServer;
-import dev.kelpfs.volume.VolumeServerConfig;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -27,13 +19,10 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -55,38 +44,25 @@ class TimeToLiveTest {
 
     private final AtomicReference<Duration> ahead = new AtomicReference<>(Duration.ZERO);
     private final InstantSource clock = () -> InstantSource.system().instant().plus(ahead.get());
-    private final ExecutorService handlers = Executors.newVirtualThreadPerTaskExecutor();
-    private final RpcRuntime rpc = RpcRuntime.start(1, handlers);
-    private final HttpRuntime http = HttpRuntime.start(1, clock, Ticker.system());
+    private final ClusterRuntime runtime = new ClusterRuntime(RealDisk.create(), clock, 1);
     private final HttpClient client = HttpClient.newHttpClient();
     private Path data;
-    private Server master;
-    private Server volume;
+    private Cluster cluster;
 
     @BeforeEach
     void start(TestDirectory directory) throws IOException {
         data = Files.createDirectory(directory.resolve("data"));
-        ServerEnvironment environment = new ServerEnvironment(
-                clock, Ticker.system(), new SecureRandom(), RealDisk.create(), http, rpc, new PrometheusRegistry(), _ -> { });
-        master = MasterServer.start(
-                MasterConfig.defaults("127.0.0.1", directory.resolve("master")).withListeners(Listeners.anywhere("127.0.0.1")),
-                environment);
-        volume = VolumeServer.start(
-                VolumeServerConfig.defaults("127.0.0.1", List.of(DataDirectorySettings.of(data).withMaxVolumes(SLOTS)))
-                        .withListeners(Listeners.anywhere("127.0.0.1"))
-                        .withMasters(List.of(master.address()))
-                        .withPreStop(Duration.ZERO),
-                environment);
+        cluster = new ClusterBuilder(runtime::environment)
+                .add(ClusterBuilder.master(directory.resolve("master"), identity()))
+                .add(ClusterBuilder.volumeServer(data, config -> config.withMaxVolumes(SLOTS)))
+                .start();
     }
 
     @AfterEach
     void stop() throws IOException {
-        volume.close();
-        master.close();
+        cluster.close();
         client.close();
-        http.close();
-        rpc.close();
-        handlers.shutdownNow();
+        runtime.close();
     }
 
     @Test
@@ -151,7 +127,7 @@ class TimeToLiveTest {
     }
 
     private HttpResponse<String> master(String target) throws Exception {
-        return send("GET", "http://" + master.address().http() + target, "");
+        return send("GET", "http://" + cluster.master().address().http() + target, "");
     }
 
     private HttpResponse<String> send(String method, String url, String body) throws Exception {

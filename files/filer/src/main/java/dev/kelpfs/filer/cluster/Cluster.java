@@ -1,0 +1,73 @@
+package dev.kelpfs.filer.cluster;
+
+import dev.kelpfs.filesystem.LocalFiles;
+import dev.kelpfs.serving.Server;
+import dev.kelpfs.serving.ServerEnvironment;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The servers of one process. They stop in the reverse order of their addition. If a role has several members, its accessor returns the
+ * one that started last. Thread-safe.
+ */
+public final class Cluster implements AutoCloseable {
+    private final List<Member> members = new CopyOnWriteArrayList<>();
+    // Set by the factories in ServerFactory.
+    volatile @Nullable Member master;
+    volatile @Nullable Member volumeServer;
+    volatile @Nullable Member filer;
+    volatile @Nullable LocalFiles files;
+
+    /**
+     * Starts a server and adds it to the cluster. If it fails to start, the other members keep running.
+     *
+     * @param environment called for each start of the member
+     */
+    public Member add(ServerFactory factory, Supplier<ServerEnvironment> environment) throws IOException {
+        Member member = new Member(this, factory, environment);
+        member.start();
+        members.add(member);
+        return member;
+    }
+
+    /** Returns all members in the order of their addition. */
+    public List<Member> members() {
+        return List.copyOf(members);
+    }
+
+    public Member master() {
+        return Objects.requireNonNull(master, "the cluster has no master");
+    }
+
+    public Member volumeServer() {
+        return Objects.requireNonNull(volumeServer, "the cluster has no volume server");
+    }
+
+    public Member filer() {
+        return Objects.requireNonNull(filer, "the cluster has no filer");
+    }
+
+    /** Returns the filer's file tree, for gateways in this process. */
+    public LocalFiles files() {
+        return Objects.requireNonNull(files, "the cluster has no filer");
+    }
+
+    /** Deregisters all servers, which keep serving until {@link #close}. */
+    public void leave() {
+        for (Member member : members().reversed()) member.running().ifPresent(Server::leave);
+    }
+
+    @Override
+    public void close() {
+        for (Member member : members().reversed()) member.stop();
+    }
+
+    Optional<Server> localVolumeServer() {
+        return Optional.ofNullable(volumeServer).flatMap(Member::running);
+    }
+}
