@@ -1,30 +1,46 @@
-package dev.kelpfs.system;
+package dev.kelpfs.sftp;
 
+import static dev.kelpfs.filer.cluster.ClusterBuilder.HOST;
+import static dev.kelpfs.filer.cluster.ClusterBuilder.LOOPBACK;
+import static java.util.function.UnaryOperator.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import com.google.protobuf.ByteString;
+import dev.kelpfs.disk.real.RealDisk;
+import dev.kelpfs.filer.cluster.Cluster;
+import dev.kelpfs.filer.cluster.ClusterBuilder;
+import dev.kelpfs.filer.cluster.ClusterRuntime;
+import dev.kelpfs.filerclient.FilerClient;
+import dev.kelpfs.filerclient.FilerClientOptions;
+import dev.kelpfs.identity.Identities;
+import dev.kelpfs.sftp.user.UsersFile;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.Seed;
 import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
-import dev.kelpfs.testkit.net.PortPair;
+import dev.kelpfs.testkit.process.ClientPrograms;
+import dev.kelpfs.wire.filer.CreateEntryRequest;
+import dev.kelpfs.wire.filer.Entry;
+import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.net.Socket;
-import java.net.http.HttpRequest.BodyPublishers;
+import java.io.InputStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.apache.sshd.client.SshClient;
 import org.apache.sshd.client.keyverifier.AcceptAllServerKeyVerifier;
@@ -35,32 +51,21 @@ import org.apache.sshd.sftp.client.SftpClient.OpenMode;
 import org.apache.sshd.sftp.client.SftpClientFactory;
 import org.apache.sshd.sftp.common.SftpConstants;
 import org.apache.sshd.sftp.common.SftpException;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Clients of the SFTP server that {@code weed server} starts. Tests of programs that are not installed are skipped. */
+/** Runs real clients against an in-process SFTP server. Tests of programs that are not installed are skipped. */
 @ExtendWith(TestDirectories.class)
-class SftpClientsTest {
-    private static final String HOST = "127.0.0.1";
+class SftpServerTest {
     private static final String PASSWORD = "rain at noon";
-    private static final String IDENTITIES = """
-            {"identities": [
-              {"name": "reader", "credentials": [{"accessKey": "reader", "secretKey": "%1$s"}], "actions": ["Read", "List"]},
-              {"name": "writer", "credentials": [{"accessKey": "writer", "secretKey": "%1$s"}], "actions": ["Read", "List", "Write"]},
-              {"name": "team", "credentials": [{"accessKey": "team", "secretKey": "%1$s"}],
-                "actions": ["Read:pictures/team/*", "List:pictures/team/*", "Write:pictures/team/*"]},
-              {"name": "most", "credentials": [{"accessKey": "most", "secretKey": "%1$s"}], "policyNames": ["most"]}],
-             "policies": [{"name": "most", "content": "{'Statement': [{'Effect': 'Allow', 'Action': 's3:*', 'Resource': '*'},
-              {'Effect': 'Deny', 'Action': 's3:*', 'Resource': 'arn:aws:s3:::pictures/secret/*'}]}"}]}
-            """.formatted(PASSWORD).replace("\n", " ").replace("'", "\\\"");
-    private static final PortPair PORT = PortPair.reserve();
-    private static final PortPair WEBDAV = PortPair.reserve();
-    private static final HttpFiles HTTP = new HttpFiles();
     private static final SshClient CLIENT = SshClient.setUpDefaultClient();
     private static ClientPrograms programs;
-    private static WeedServer server;
+    private static ClusterRuntime runtime;
+    private static Cluster cluster;
+    private static int port;
     private static Path key;
 
     @BeforeAll
@@ -73,17 +78,19 @@ class SftpClientsTest {
                 directory.resolve("key"), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         String encoded = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(pair.getPrivate().getEncoded());
         Files.writeString(key, "-----BEGIN PRIVATE KEY-----\n" + encoded + "\n-----END PRIVATE KEY-----\n");
-        Path users = Files.writeString(directory.resolve("users.json"), """
+        String users = """
                 [{"Username": "alice", "Password": "%s", "PublicKeys": ["%s"], "HomeDir": "/home/a", "Uid": 1001, "Gid": 1002}]
-                """.formatted(PASSWORD, PublicKeyEntry.toString(pair.getPublic())));
-        server = new WeedServer(directory, HTTP, "-sftp", "-sftp.port=" + PORT.http(), "-sftp.userStoreFile=" + users,
-                "-webdav", "-webdav.port=" + WEBDAV.http(), "-s3.config=" + Files.writeString(directory.resolve("s3.json"), IDENTITIES))
-                .withFiler().start();
-        server.process().awaitUntil("the SFTP server answers", WeedServer.START_LIMIT, () -> {
-            try (Socket connected = new Socket(HOST, PORT.http())) {
-                return connected.isConnected();
-            }
-        });
+                """.formatted(PASSWORD, PublicKeyEntry.toString(pair.getPublic()));
+        SftpConfig config = new SftpConfig(LOOPBACK, Identities.NONE, () -> UsersFile.parse(users), List.of(), List.of(),
+                new SftpConfig.Logins(Set.of("password", "publickey"), 6, "", Duration.ofMinutes(2), Duration.ofSeconds(5)));
+        runtime = new ClusterRuntime(RealDisk.create());
+        cluster = new ClusterBuilder(runtime::environment)
+                .add(ClusterBuilder.master(directory.resolve("master"), identity()))
+                .add(ClusterBuilder.volumeServer(Files.createDirectory(directory.resolve("data")), identity()))
+                .add(ClusterBuilder.filer(directory.resolve("filer"), identity()))
+                .add(context -> SftpServer.start(config, context.files(), context.environment()))
+                .start();
+        port = cluster.members().getLast().address().httpPort();
         CLIENT.setServerKeyVerifier(AcceptAllServerKeyVerifier.INSTANCE);
         CLIENT.start();
     }
@@ -91,25 +98,32 @@ class SftpClientsTest {
     @AfterAll
     static void stop() {
         CLIENT.stop();
-        server.close();
-        HTTP.close();
-        PORT.close();
-        WEBDAV.close();
+        cluster.close();
+        runtime.close();
     }
 
     private static ClientSession login() throws IOException {
-        return login("alice");
+        return login(PASSWORD);
     }
 
-    private static ClientSession login(String name) throws IOException {
-        ClientSession session = CLIENT.connect(name, HOST, PORT.http()).verify(Await.LONGEST).getSession();
-        session.addPasswordIdentity(PASSWORD);
+    private static ClientSession login(String password) throws IOException {
+        ClientSession session = CLIENT.connect("alice", HOST, port).verify(Await.LONGEST).getSession();
+        session.addPasswordIdentity(password);
         session.auth().verify(Await.LONGEST);
         return session;
     }
 
+    private static void setReadOnly(String prefix) throws IOException {
+        String rules = "{\"locations\": [{\"locationPrefix\": \"" + prefix + "\", \"readOnly\": true}]}";
+        Entry file = Entry.newBuilder().setName("filer.conf").setContent(ByteString.copyFromUtf8(rules))
+                .setAttributes(FuseAttributes.newBuilder().setFileMode(0644).setFileSize(rules.length())).build();
+        try (FilerClient filer = FilerClient.connect(FilerClientOptions.of(cluster.filer().address()))) {
+            filer.create(CreateEntryRequest.newBuilder().setDirectory("/etc/seaweedfs").setEntry(file).build());
+        }
+    }
+
     private static void copy(String protocol, String from, String to) throws IOException, InterruptedException {
-        programs.succeeds("scp", protocol, "-q", "-p", "-i", key.toString(), "-P", Integer.toString(PORT.http()),
+        programs.succeeds("scp", protocol, "-q", "-p", "-i", key.toString(), "-P", Integer.toString(port),
                 "-o", "StrictHostKeyChecking=no", "-o", "UserKnownHostsFile=/dev/null", from, to);
     }
 
@@ -121,14 +135,16 @@ class SftpClientsTest {
             copy(protocol, "alice@" + HOST + ":/copy" + protocol, "back" + protocol);
             assertThat(programs.directory().resolve("back" + protocol)).as(protocol).hasSameBinaryContentAs(file);
         }
-        assertThat(HTTP.get(server.filer() + "/home/a/copy-s").body()).isEqualTo(Files.readAllBytes(file));
+        try (InputStream stored = URI.create("http://" + cluster.filer().address().http() + "/home/a/copy-s").toURL().openStream()) {
+            assertThat(stored.readAllBytes()).isEqualTo(Files.readAllBytes(file));
+        }
     }
 
     @Test
     void programsWorkOnAMountedDirectory() throws Exception {
         assumeThat(Path.of("/dev/fuse")).as("this machine cannot mount").exists();
         Path mounted = Files.createDirectory(programs.directory().resolve("mounted"));
-        programs.succeeds("sshfs", "-p", Integer.toString(PORT.http()), "-o", "IdentityFile=" + key, "-o", "StrictHostKeyChecking=no",
+        programs.succeeds("sshfs", "-p", Integer.toString(port), "-o", "IdentityFile=" + key, "-o", "StrictHostKeyChecking=no",
                 "-o", "UserKnownHostsFile=/dev/null", "alice@" + HOST + ":/", mounted.toString());
         try {
             programs.succeeds("sh", "-ec", """
@@ -171,64 +187,9 @@ class SftpClientsTest {
         }
     }
 
-    /** Users of the S3 gateway: one that may only read, one with a part of a bucket, and one with a policy that denies a part. */
     @Test
-    void usersOfBucketsHaveTheirRightsHereToo() throws Exception {
-        List<String> names = List.of("team/a", "other/a", "secret/a");
-        for (String name : names) {
-            assertThat(HTTP.postForm(server.filer() + "/buckets/pictures/" + name, "a", "text/plain", new byte[1]).status()).isEqualTo(201);
-        }
-        Map<String, List<String>> rights = Map.of(
-                "reader", List.of("r", "r", "r"), "team", List.of("rw", "", ""), "most", List.of("rw", "rw", ""));
-        for (Map.Entry<String, List<String>> user : rights.entrySet()) {
-            String login = Base64.getEncoder().encodeToString((user.getKey() + ":" + PASSWORD).getBytes(StandardCharsets.UTF_8));
-            try (ClientSession session = login(user.getKey()); SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
-                for (int i = 0; i < names.size(); i++) {
-                    String path = "/buckets/pictures/" + names.get(i);
-                    String sftp = (isDone(() -> files.read(path).readAllBytes()) ? "r" : "")
-                            + (isDone(() -> files.put(new ByteArrayInputStream(new byte[] {2}), path)) ? "w" : "");
-                    assertThat(sftp).as("%s and %s over SFTP", user.getKey(), path).isEqualTo(user.getValue().get(i));
-                    String url = HOST + ":" + WEBDAV.http() + path;
-                    int read = HTTP.send(HTTP.request(url).header("Authorization", "Basic " + login)).status();
-                    int written = HTTP.send(HTTP.request(url).header("Authorization", "Basic " + login)
-                            .PUT(BodyPublishers.ofByteArray(new byte[] {3}))).status();
-                    assertThat((read == 200 ? "r" : read == 403 ? "" : read + " ") + (written == 204 ? "w" : written == 403 ? "" : written))
-                            .as("%s and %s over WebDAV", user.getKey(), path).isEqualTo(user.getValue().get(i));
-                    boolean isHidden = user.getKey().equals("team") && read != 200;
-                    assertThat(HTTP.send(HTTP.request(url + "-missing").header("Authorization", "Basic " + login)).status())
-                            .as("%s and whether %s is there", user.getKey(), path).isEqualTo(isHidden ? 403 : 404);
-                }
-            }
-        }
-    }
-
-    /** To make a bucket takes more than to write, also if it comes from elsewhere. */
-    @Test
-    void whoOnlyWritesMakesNoBucket() throws Exception {
-        assertThat(HTTP.postForm(server.filer() + "/buckets/drafts/one/a", "a", "text/plain", new byte[1]).status()).isEqualTo(201);
-        String login = "Basic " + Base64.getEncoder().encodeToString(("writer:" + PASSWORD).getBytes(StandardCharsets.UTF_8));
-        String webDav = HOST + ":" + WEBDAV.http();
-        try (ClientSession session = login("writer"); SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
-            assertThat(isDone(() -> files.mkdir("/buckets/made"))).isFalse();
-            assertThat(isDone(() -> files.rename("/buckets/drafts/one", "/buckets/made"))).isFalse();
-            assertThat(isDone(() -> files.rename("/buckets/drafts/one", "/buckets/drafts/two"))).isTrue();
-            for (String method : List.of("MKCOL", "MOVE", "COPY")) {
-                String path = method.equals("MKCOL") ? "/buckets/made" : "/buckets/drafts/two";
-                assertThat(HTTP.send(HTTP.request(webDav + path).header("Authorization", login)
-                        .header("Destination", "http://" + webDav + "/buckets/made").method(method, BodyPublishers.noBody())).status())
-                        .as(method).isEqualTo(403);
-            }
-            assertThat(HTTP.send(HTTP.request(webDav + "/buckets/drafts/two").header("Authorization", login)
-                    .header("Destination", "http://" + webDav + "/buckets/drafts/three").method("MOVE", BodyPublishers.noBody())).status())
-                    .isEqualTo(201);
-        }
-    }
-
-    @Test
-    void aRefusalSaysWhyButNotWhereTheHomeIs(TestDirectory directory) throws Exception {
-        EndedTool ruled = EndedTool.run(directory, "fs.configure -locationPrefix=/home/a/shut/ -readOnly=true -apply",
-                "shell", "-master=" + server.master());
-        assertThat(ruled.code()).as(ruled.toString()).isZero();
+    void aRefusalSaysWhyButNotWhereTheHomeIs() throws Exception {
+        setReadOnly("/home/a/shut/");
         try (ClientSession session = login(); SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
             files.mkdir("shut");
             assertThatThrownBy(() -> files.put(new ByteArrayInputStream(new byte[1]), "shut/new"))
@@ -248,26 +209,66 @@ class SftpClientsTest {
         }
     }
 
-    /** Something that the server may refuse. */
-    @FunctionalInterface
-    private interface Request {
-        void send() throws IOException;
+    @Test
+    void filesAndDirectoriesAreCreatedRenamedAndRemoved() throws Exception {
+        try (ClientSession session = login(); SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
+            files.mkdir("tree");
+            files.put(new ByteArrayInputStream(new byte[] {1, 2}), "tree/a");
+            files.rename("tree/a", "tree/b");
+            files.symLink("tree/link", "b");
+            files.setStat("tree/b", new SftpClient.Attributes().perms(0640));
+            assertThat(files.readDir("tree")).extracting(SftpClient.DirEntry::getFilename).contains("b", "link").doesNotContain("a");
+            assertThat(files.stat("tree/b").getPermissions() & 0777).isEqualTo(0640);
+            assertThat(files.readLink("tree/link")).isEqualTo("b");
+            assertThat(files.read("tree/link").readAllBytes()).containsExactly(1, 2);
+            files.remove("tree/link");
+            files.remove("tree/b");
+            files.rmdir("tree");
+            assertStatus(SftpConstants.SSH_FX_NO_SUCH_FILE, () -> files.stat("tree"));
+        }
     }
 
-    private static boolean isDone(Request request) throws IOException {
-        try {
-            request.send();
-            return true;
-        } catch (SftpException refused) {
-            assertThat(refused.getStatus()).isEqualTo(SftpConstants.SSH_FX_PERMISSION_DENIED);
-            return false;
+    @Test
+    void invalidRequestsFailAndChangeNothing() throws Exception {
+        try (ClientSession session = login(); SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
+            files.mkdir("errors");
+            files.put(new ByteArrayInputStream(new byte[] {1}), "errors/a");
+            assertStatus(SftpConstants.SSH_FX_NO_SUCH_FILE, () -> files.open("errors/missing", OpenMode.Read));
+            assertStatus(SftpConstants.SSH_FX_NO_SUCH_FILE, () -> files.remove("errors/missing"));
+            assertStatus(SftpConstants.SSH_FX_NO_SUCH_FILE, () -> files.rename("errors/missing", "errors/b"));
+            assertThatThrownBy(() -> files.open("errors/a", OpenMode.Write, OpenMode.Create, OpenMode.Exclusive))
+                    .isInstanceOf(SftpException.class);
+            assertThatThrownBy(() -> files.mkdir("errors")).isInstanceOf(SftpException.class);
+            assertThatThrownBy(() -> files.rmdir("errors")).isInstanceOf(SftpException.class);
+            assertThatThrownBy(() -> files.remove("errors")).isInstanceOf(SftpException.class);
+            assertThat(files.read("errors/a").readAllBytes()).containsExactly(1);
         }
+    }
+
+    @Test
+    void pathsCannotEscapeTheHomeDirectory() throws Exception {
+        try (ClientSession session = login(); SftpClient files = SftpClientFactory.instance().createSftpClient(session);
+                FilerClient filer = FilerClient.connect(FilerClientOptions.of(cluster.filer().address()))) {
+            files.put(new ByteArrayInputStream(new byte[1]), "/../../escaped");
+            assertThat(filer.find("/escaped")).isEmpty();
+            assertThat(filer.find("/home/a/escaped")).isPresent();
+        }
+    }
+
+    @Test
+    void aWrongPasswordIsRejected() {
+        assertThatThrownBy(() -> login("wrong")).hasMessageContaining("No more authentication methods");
+    }
+
+    private static void assertStatus(int status, ThrowingCallable request) {
+        assertThatThrownBy(request)
+                .isInstanceOfSatisfying(SftpException.class, failure -> assertThat(failure.getStatus()).isEqualTo(status));
     }
 
     /** Compares a file that is written, shortened and read at random places with an array. */
     @Test
     void aFileCanBeWrittenAnywhere() throws Exception {
-        SplittableRandom random = Seed.announced("SftpClientsTest").random();
+        SplittableRandom random = Seed.announced("SftpServerTest").random();
         byte[] expected = new byte[0];
         try (ClientSession session = login(); SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
             for (int round = 0; round < 4; round++) {

@@ -1,7 +1,8 @@
-package dev.kelpfs.system;
+package dev.kelpfs.testkit.process;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.kelpfs.testkit.TestDirectory;
 import java.io.IOException;
@@ -15,25 +16,25 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Runs programs in a directory. A test that needs one that is not installed is skipped. */
-record ClientPrograms(TestDirectory work, Map<String, String> environment) {
+public record ClientPrograms(TestDirectory work, Map<String, String> environment) {
     private static final String LIMIT_SECONDS = "100";
 
-    ClientPrograms(TestDirectory work) {
+    public ClientPrograms(TestDirectory work) {
         this(work, Map.of());
     }
 
-    ClientPrograms with(Map<String, String> variables) {
+    public ClientPrograms with(Map<String, String> variables) {
         return new ClientPrograms(work, variables);
     }
 
-    Path directory() {
+    public Path directory() {
         return work.path();
     }
 
     /** @param out what the program printed, errors included */
-    record Ended(int code, String out) {}
+    public record Ended(int code, String out) {}
 
-    Ended run(String... command) throws IOException, InterruptedException {
+    public Ended run(String... command) throws IOException, InterruptedException {
         requireInstalled(command[0]);
         List<String> limited = new ArrayList<>(List.of("timeout", LIMIT_SECONDS));
         limited.addAll(List.of(command));
@@ -42,20 +43,20 @@ record ClientPrograms(TestDirectory work, Map<String, String> environment) {
         Process process = builder.start();
         process.getOutputStream().close();
         String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor(10, TimeUnit.SECONDS)).isTrue();
+        assertTrue(process.waitFor(10, TimeUnit.SECONDS));
         return new Ended(process.exitValue(), out);
     }
 
-    static void requireInstalled(String program) {
+    public static void requireInstalled(String program) {
         boolean isInstalled = program.startsWith("/")
                 || Stream.of(System.getenv("PATH").split(":")).anyMatch(part -> Files.isExecutable(Path.of(part, program)));
-        assumeThat(isInstalled).as("%s is not installed", program).isTrue();
+        assumeTrue(isInstalled, program + " is not installed");
     }
 
     /** Runs a program that must exit with 0, and returns what it printed. */
-    String succeeds(String... command) throws IOException, InterruptedException {
+    public String succeeds(String... command) throws IOException, InterruptedException {
         Ended ended = run(command);
-        assertThat(ended.code).as("%s printed %s", String.join(" ", command), ended.out).isZero();
+        assertEquals(0, ended.code, String.join(" ", command) + " printed " + ended.out);
         return ended.out;
     }
 }
