@@ -8,7 +8,7 @@
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Kelp</name>
-  <description>The Weed File System on the JVM</description>
+  <description>A distributed object store and file system on the JVM</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -16,7 +16,7 @@
     </license>
   </licenses>
 
-  <!-- The modules. Each uses only modules that stand above it in this list; a test in house-rules checks what each may use. -->
+  <!-- In dependency order. ModuleDependenciesTest checks which modules each one may use. -->
   <modules>
     <module>base/core</module>
     <module>base/wire</module>
@@ -72,22 +72,22 @@
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
-    <!-- core, wire and client set this to 17: programs that embed the client live there. -->
+    <!-- Libraries that applications embed override this with 17. -->
     <maven.compiler.release>25</maven.compiler.release>
-    <!-- Libraries for other programs have a name for module paths, and with -Ppublish jars with their sources and Javadoc. -->
+    <!-- Published libraries override these to get a module name and, with -Ppublish, source and Javadoc jars. -->
     <kelp.module>dev.kelpfs</kelp.module>
     <kelp.undocumented>true</kelp.undocumented>
-    <!-- The same in every JVM that runs our code: tests, benchmarks, the launcher. -->
+    <!-- Required by every JVM that runs Kelp: tests, benchmarks and the launcher. -->
     <kelp.jvmFlags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</kelp.jvmFlags>
 
-    <!-- The java of the JDK 25, and what its javac is told when it is a process: that ends too soon for the JVM's best compiler.
-         Within Maven's own process there is nothing to tell it. The profile below has the values for another Java. -->
+    <!-- The JDK 25 launcher, and an option for a forked javac. These values apply when Maven itself runs on JDK 25 and
+         compiles in-process; the another-java profile overrides them. -->
     <kelp.java>${java.home}/bin/java</kelp.java>
     <kelp.javac.process>-Xlint:all</kelp.javac.process>
 
     <netty.version>4.2.18.Final</netty.version>
     <grpc.version>1.85.1</grpc.version>
-    <!-- The generator's binaries of 1.85.x are not published; its stubs run on the newer runtime. -->
+    <!-- No generator binaries are published for 1.85.x. Stubs from the older generator work with the newer runtime. -->
     <grpc.generator.version>1.80.0</grpc.generator.version>
     <gson.version>2.14.0</gson.version>
     <protobuf.version>4.36.2</protobuf.version>
@@ -99,7 +99,7 @@
     <prometheus.version>1.10.0</prometheus.version>
     <ratis.version>3.3.0</ratis.version>
     <rocksdb.version>11.8.1</rocksdb.version>
-    <!-- Drivers of the databases that may keep a filer's names. -->
+    <!-- Drivers for the filer's metadata stores. -->
     <jedis.version>7.0.0</jedis.version>
     <cassandra-driver.version>4.19.4</cassandra-driver.version>
     <hikari.version>7.1.0</hikari.version>
@@ -125,7 +125,7 @@
     <google-storage.version>v1-rev20260524-2.0.0</google-storage.version>
     <google-client.version>2.9.2</google-client.version>
     <google-auth.version>1.57.0</google-auth.version>
-    <!-- What runs our Hadoop file system brings it. -->
+    <!-- Provided at run time by the application that uses the Hadoop file system. -->
     <hadoop.version>3.5.0</hadoop.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -161,14 +161,14 @@
         <groupId>io.nats</groupId>
         <artifactId>jnats</artifactId>
         <version>${nats.version}</version>
-        <!-- For logins with NKeys, which we do not offer: six megabytes. -->
+        <!-- 6 MB, only needed for NKey authentication, which Kelp does not support. -->
         <exclusions><exclusion><groupId>org.bouncycastle</groupId><artifactId>*</artifactId></exclusion></exclusions>
       </dependency>
       <dependency>
         <groupId>com.rabbitmq</groupId>
         <artifactId>amqp-client</artifactId>
         <version>${amqp.version}</version>
-        <!-- For another way to connect than the usual one. -->
+        <!-- Only needed for the optional Netty transport. -->
         <exclusions><exclusion><groupId>io.netty</groupId><artifactId>*</artifactId></exclusion></exclusions>
       </dependency>
       <dependency><groupId>org.apache.hadoop</groupId><artifactId>hadoop-client-api</artifactId><version>${hadoop.version}</version></dependency>
@@ -275,6 +275,7 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-site-plugin</artifactId><version>3.21.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-shade-plugin</artifactId><version>3.6.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId><version>3.6.1</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -305,7 +306,7 @@
             <argLine>${kelp.jvmFlags} -XX:+UseSerialGC -Xmx1g</argLine>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
-            <!-- Tests write files whose names are not in ASCII, and compare what programs print. -->
+            <!-- Tests use non-ASCII file names and compare the output of child processes. -->
             <environmentVariables><LC_ALL>C.UTF-8</LC_ALL></environmentVariables>
             <excludedEnvironmentVariables>
               <excludedEnvironmentVariable>JAVA_TOOL_OPTIONS</excludedEnvironmentVariable>
@@ -319,13 +320,48 @@
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>3.10.3</version>
         </plugin>
+        <plugin>
+          <!-- mvn -N spotless:apply formats the sources. The formatter uses the parser of Maven's JVM, which must be JDK 25. -->
+          <groupId>com.diffplug.spotless</groupId>
+          <artifactId>spotless-maven-plugin</artifactId>
+          <version>3.11.0</version>
+          <!-- Runs once, at the root, so that it also covers the example projects outside the reactor. -->
+          <inherited>false</inherited>
+          <configuration>
+            <java>
+              <includes><include>**/src/**/*.java</include></includes>
+              <excludes><exclude>**/target/**</exclude></excludes>
+              <palantirJavaFormat><version>2.103.0</version></palantirJavaFormat>
+            </java>
+          </configuration>
+        </plugin>
       </plugins>
     </pluginManagement>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>build-environment</id>
+            <inherited>false</inherited>
+            <goals><goal>enforce</goal></goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion><version>3.8.7</version></requireMavenVersion>
+                <requireJavaVersion><version>17</version></requireJavaVersion>
+                <reactorModuleConvergence/>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 
   <profiles>
     <profile>
-      <!-- Maven itself was started by another Java: a JDK 25 is looked for on this machine, and its tools are processes of their own. -->
+      <!-- Maven runs on another Java version: find a JDK 25 on this machine and fork its tools. -->
       <id>another-java</id>
       <activation><jdk>!25</jdk></activation>
       <properties>
@@ -349,7 +385,79 @@
       </build>
     </profile>
     <profile>
-      <!-- What a repository wants beside the jars of libraries. -->
+      <!-- mvn -Plint compile: checks the formatting, the dependencies, and the main sources with Error Prone and NullAway. -->
+      <id>lint</id>
+      <properties>
+        <!-- Disabled checks:
+             AddressSelection          servers bind to one address, the one that they were given
+             ArrayRecordComponent      records carry byte arrays on the data path and are not compared
+             EnumOrdinal               enums index arrays on hot paths and mirror fixed bit layouts
+             FutureReturnValueIgnored  fires on every Netty write and close
+             ReferenceEquality         identity comparisons detect concurrent replacement of immutable snapshots
+             StringSplitter            its fix requires Guava
+             ThreadPriorityCheck       fires on Thread.yield in bounded spin loops -->
+        <kelp.errorprone>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/.* -XepOpt:NullAway:OnlyNullMarked=true -Xep:AddressSelection:OFF -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:ReferenceEquality:OFF -Xep:StringSplitter:OFF -Xep:ThreadPriorityCheck:OFF</kelp.errorprone>
+      </properties>
+      <build>
+        <!-- Separate from the normal build, whose up-to-date classes would make the compiler skip the analysis. -->
+        <directory>${project.basedir}/target/lint</directory>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <compilerArgs combine.children="append">
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                  <arg>${kelp.errorprone}</arg>
+                </compilerArgs>
+                <annotationProcessorPaths>
+                  <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
+                  <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
+                </annotationProcessorPaths>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>lint</id>
+                <goals><goal>enforce</goal></goals>
+                <configuration>
+                  <rules>
+                    <requireJavaVersion>
+                      <version>[25,26)</version>
+                      <message>The formatter and Error Prone run inside Maven's JVM. Set JAVA_HOME to a JDK 25, or run .ci/run lint.</message>
+                    </requireJavaVersion>
+                    <banDuplicatePomDependencyVersions/>
+                    <banDynamicVersions><allowSnapshots>true</allowSnapshots></banDynamicVersions>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <inherited>false</inherited>
+            <executions>
+              <execution>
+                <phase>validate</phase>
+                <goals><goal>check</goal></goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Adds source and Javadoc jars to the published libraries. -->
       <id>publish</id>
       <build>
         <plugins>
@@ -373,7 +481,7 @@
                 <goals><goal>jar</goal></goals>
                 <configuration>
                   <skip>${kelp.undocumented}</skip>
-                  <!-- Some libraries of the servers cannot be modules. -->
+                  <!-- Some server dependencies cannot be loaded as modules. -->
                   <legacyMode>true</legacyMode>
                   <doclint>none</doclint>
                   <quiet>true</quiet>

@@ -57,6 +57,7 @@
           <compilerId>eclipse</compilerId>
           <showWarnings>false</showWarnings>
           <compilerArgs combine.self="override"/>
+          <annotationProcessorPaths combine.self="override"/>
         </configuration>
         <dependencies>
           <dependency><groupId>org.codehaus.plexus</groupId><artifactId>plexus-compiler-eclipse</artifactId><version>${plexus-compiler.version}</version></dependency>

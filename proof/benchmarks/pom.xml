@@ -42,16 +42,15 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <annotationProcessorPaths>
+          <annotationProcessorPaths combine.children="append">
             <path>
               <groupId>org.openjdk.jmh</groupId>
               <artifactId>jmh-generator-annprocess</artifactId>
               <version>${jmh.version}</version>
             </path>
           </annotationProcessorPaths>
-          <compilerArgs combine.self="override">
-            <arg>-Xlint:all,-processing</arg>
-            <arg>-Werror</arg>
+          <compilerArgs combine.children="append">
+            <arg>-Xlint:-processing</arg>
           </compilerArgs>
         </configuration>
       </plugin>

@@ -63,9 +63,42 @@
         <dependency><groupId>org.apache.hadoop</groupId><artifactId>hadoop-client-runtime</artifactId><scope>test</scope></dependency>
       </dependencies>
     </profile>
+    <profile>
+      <!-- ./weed package activates this. -->
+      <id>sbom</id>
+      <build><plugins><plugin><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId></plugin></plugins></build>
+    </profile>
+    <profile>
+      <!-- The integration tests package target/dist, so it needs the SBOM. -->
+      <id>integration</id>
+      <build><plugins><plugin><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId></plugin></plugins></build>
+    </profile>
   </profiles>
 
   <build>
+    <pluginManagement>
+      <plugins>
+        <plugin>
+          <!-- Writes the software bill of materials of the distribution, drivers included. -->
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>2.9.1</version>
+          <executions>
+            <execution>
+              <phase>compile</phase>
+              <goals><goal>makeBom</goal></goals>
+              <configuration>
+                <projectType>application</projectType>
+                <outputDirectory>${project.build.directory}/dist</outputDirectory>
+                <outputFormat>json</outputFormat>
+                <outputName>sbom.cdx</outputName>
+                <skipAttach>true</skipAttach>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
+      </plugins>
+    </pluginManagement>
     <plugins>
       <!-- Client libraries that few processes need, in target/dist/lib/drivers: what no other part of the program has. -->
       <plugin>
