@@ -8,6 +8,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
+import java.util.Objects;
 
 /** Describes I/O errors to people. The message of an exception about a file is often only the path, and its type tells the reason. */
 public final class IoErrorText {
@@ -15,7 +16,7 @@ public final class IoErrorText {
 
     /** @param failed an {@link IOException}, or an {@link UncheckedIOException} around one */
     public static String of(Exception failed) {
-        Throwable known = failed instanceof UncheckedIOException ? failed.getCause() : failed;
+        Throwable known = failed instanceof UncheckedIOException ? Objects.requireNonNull(failed.getCause()) : failed;
         String message = known.getMessage() == null ? known.toString() : known.getMessage();
         if (!(known instanceof FileSystemException file) || file.getReason() != null) return message;
         if (file instanceof NoSuchFileException) return message + ": there is no such file or directory";

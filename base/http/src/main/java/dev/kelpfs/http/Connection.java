@@ -41,6 +41,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private final ResponseWriter writer = new ResponseWriter(this);
     private final IncomingBody body;
     private final ClientIdleTimer idleTimer;
+    @SuppressWarnings("NullAway.Init") // set when the handler is added to the pipeline
     private ChannelHandlerContext context;
     private @Nullable HttpExchange current;
     private long requests;

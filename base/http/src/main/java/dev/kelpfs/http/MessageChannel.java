@@ -31,6 +31,7 @@ public abstract class MessageChannel extends ByteToMessageDecoder {
     /** Messages are sent at once when this many bytes are gathered; more would not make the system call cheaper for each. */
     private static final int GATHERED_BYTES = 64 << 10;
 
+    @SuppressWarnings("NullAway.Init") // set when the handler is added to the pipeline
     private ChannelHandlerContext context;
     private @Nullable ByteBuf gathered;
     private boolean flushing;

@@ -64,6 +64,7 @@ final class RegisteredEpollChannel implements IoHandler {
 
     private record SteadyRegistration(IoRegistration registration) implements IoRegistration {
         @Override
+        @SuppressWarnings("TypeParameterUnusedInFormals") // the signature is defined by Netty
         public <T> T attachment() {
             return registration.attachment();
         }

@@ -21,6 +21,7 @@ final class RequestDecoder extends HttpRequestDecoder {
     private static final int MAX_PIECE_BYTES = 64 << 10;
 
     private final Connection connection;
+    @SuppressWarnings("NullAway.Init") // set when the handler is added to the pipeline
     private ChannelHandlerContext context;
     private boolean decoding;
     private boolean headStarted;

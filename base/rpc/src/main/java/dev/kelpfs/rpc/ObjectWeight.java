@@ -111,8 +111,7 @@ final class ObjectWeight {
     }
 
     private void content(long length) {
-        boolean isMessage = field != null && field.getJavaType() == JavaType.MESSAGE;
-        if (isMessage && depth + 1 < DEEPEST) {
+        if (field != null && field.getJavaType() == JavaType.MESSAGE && depth + 1 < DEEPEST) {
             depth++;
             types[depth] = field.getMessageType();
             ends[depth] = position + length;

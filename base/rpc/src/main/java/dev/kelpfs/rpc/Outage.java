@@ -34,8 +34,7 @@ public final class Outage {
     public synchronized Duration lasts() {
         long now = ticker.nanos();
         Period known = period;
-        boolean isOld = known == null || now - known.latestNanos > FORGOTTEN.toNanos();
-        long start = isOld ? now : known.startNanos;
+        long start = known == null || now - known.latestNanos > FORGOTTEN.toNanos() ? now : known.startNanos;
         period = new Period(start, now);
         return Duration.ofNanos(now - start);
     }

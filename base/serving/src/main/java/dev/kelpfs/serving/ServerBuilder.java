@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -124,7 +125,7 @@ public final class ServerBuilder {
 
     /** The number of a named port, after {@link #listen} has returned. */
     public int port(String name) {
-        return ports.get(name);
+        return Objects.requireNonNull(ports.get(name), name);
     }
 
     /** Adds a component that is closed with the server. The last one is closed first, so a component may use earlier ones. */

@@ -63,7 +63,7 @@ final class ChunkInputStream extends InputStream {
         if (position == end) return -1;
         if (current == null || position == current.end()) current = openNext();
         long dataStart = current == null ? end : current.start();
-        int count = position < dataStart
+        int count = current == null || position < dataStart
                 ? zeros(to, offset, (int) Math.min(length, dataStart - position)) : data(current, to, offset, length);
         position += count;
         return count;

@@ -11,11 +11,11 @@ public enum DataAccess {
 
     /** Parses the name that flags and settings use. @throws IllegalArgumentException if there is no such way */
     public static DataAccess parse(String text) {
-        switch (text) {
-            case "direct": return DIRECT;
-            case "publicUrl": return PUBLIC_URLS;
-            case "filerProxy": return THROUGH_FILER;
-            default: throw new IllegalArgumentException("must be direct, publicUrl or filerProxy, got " + text);
-        }
+        return switch (text) {
+            case "direct" -> DIRECT;
+            case "publicUrl" -> PUBLIC_URLS;
+            case "filerProxy" -> THROUGH_FILER;
+            default -> throw new IllegalArgumentException("must be direct, publicUrl or filerProxy, got " + text);
+        };
     }
 }

@@ -13,6 +13,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -88,7 +89,7 @@ final class FilerCalls {
             long ownMillis = TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - start);
             long elapsedMillis = options.sharesPatience() ? Math.max(ownMillis, outage.lasts().toMillis()) : ownMillis;
             long left = options.retryTimeout().toMillis() - elapsedMillis;
-            if (left <= 0) throw withoutResponse(what, filers.size() == 1 ? filers.get(0) : filers, last, wasSent);
+            if (left <= 0) throw withoutResponse(what, filers.size() == 1 ? filers.get(0) : filers, Objects.requireNonNull(last), wasSent);
             pause(what, Math.min(left, waitMillis(round)));
         }
     }

@@ -145,17 +145,17 @@ public final class Transaction {
 
     private static void requireAccepted(EntryOutcome outcome) throws FilerException {
         switch (outcome.getRefusal()) {
-            case ENTRY_ACCEPTED: return;
-            case ENTRY_NOT_FOUND: throw new FilerException(Reason.NOT_FOUND, outcome.getReason());
-            case ENTRY_EXISTS: throw new FilerException(Reason.ALREADY_EXISTS, outcome.getReason());
-            case ENTRY_IS_FILE: throw new FilerException(Reason.IS_FILE, outcome.getReason());
-            case ENTRY_IS_DIRECTORY: throw new FilerException(Reason.IS_DIRECTORY, outcome.getReason());
-            case ENTRY_NOT_EMPTY: throw new FilerException(Reason.NOT_EMPTY, outcome.getReason());
-            case ENTRY_NAME_TOO_LONG: throw new FilerException(Reason.NAME_TOO_LONG, outcome.getReason());
-            case ENTRY_READ_ONLY: throw new FilerException(Reason.READ_ONLY, outcome.getReason());
-            case ENTRY_WRITE_ONCE: throw new FilerException(Reason.WRITE_ONCE, outcome.getReason());
-            case ENTRY_BUSY: throw new FilerException(Reason.BUSY, outcome.getReason());
-            default: throw new FilerException(Reason.REFUSED, outcome.getReason());
+            case ENTRY_ACCEPTED -> {}
+            case ENTRY_NOT_FOUND -> throw new FilerException(Reason.NOT_FOUND, outcome.getReason());
+            case ENTRY_EXISTS -> throw new FilerException(Reason.ALREADY_EXISTS, outcome.getReason());
+            case ENTRY_IS_FILE -> throw new FilerException(Reason.IS_FILE, outcome.getReason());
+            case ENTRY_IS_DIRECTORY -> throw new FilerException(Reason.IS_DIRECTORY, outcome.getReason());
+            case ENTRY_NOT_EMPTY -> throw new FilerException(Reason.NOT_EMPTY, outcome.getReason());
+            case ENTRY_NAME_TOO_LONG -> throw new FilerException(Reason.NAME_TOO_LONG, outcome.getReason());
+            case ENTRY_READ_ONLY -> throw new FilerException(Reason.READ_ONLY, outcome.getReason());
+            case ENTRY_WRITE_ONCE -> throw new FilerException(Reason.WRITE_ONCE, outcome.getReason());
+            case ENTRY_BUSY -> throw new FilerException(Reason.BUSY, outcome.getReason());
+            default -> throw new FilerException(Reason.REFUSED, outcome.getReason());
         }
     }
 

@@ -7,6 +7,7 @@ import dev.kelpfs.namespace.store.external.LevelDbNames;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 
@@ -41,7 +42,7 @@ public final class StoreImport {
         try {
             Result copied = copy(from, work, disk, progress);
             disk.rename(work.resolve("store"), store);
-            disk.syncDirectory(store.toAbsolutePath().getParent());
+            disk.syncDirectory(Objects.requireNonNull(store.toAbsolutePath().getParent()));
             return copied;
         } finally {
             disk.deleteTree(work);

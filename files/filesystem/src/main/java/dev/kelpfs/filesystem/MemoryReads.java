@@ -38,6 +38,7 @@ public final class MemoryReads {
     /** Ends an attempt. The handler has had no effect. */
     public static final class WouldWaitException extends RuntimeException {
         private static final long serialVersionUID = 1L;
+        @SuppressWarnings("StaticAssignmentOfThrowable") // has no stack trace; shared to avoid allocation on the read path
         private static final WouldWaitException ONLY = new WouldWaitException();
 
         private WouldWaitException() {

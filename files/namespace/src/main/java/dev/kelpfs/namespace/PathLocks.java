@@ -111,8 +111,11 @@ final class PathLocks {
                     return step.run(held);
                 } catch (MissingLock missing) {
                     // Only the first time, so that no two steps wait for each other.
-                    if (!isRestart) own = new First(missing.key, new CountDownLatch(1));
-                    CountDownLatch other = isRestart ? null : firsts.putIfAbsent(missing.key, own.end);
+                    CountDownLatch other = null;
+                    if (!isRestart) {
+                        own = new First(missing.key, new CountDownLatch(1));
+                        other = firsts.putIfAbsent(missing.key, own.end);
+                    }
                     if (other == null || !await(other, missing.key)) wanted.add(missing.key);
                     isRestart = true;
                 }

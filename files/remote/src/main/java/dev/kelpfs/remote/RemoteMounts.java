@@ -7,6 +7,7 @@ import dev.kelpfs.wire.remote.RemoteStorageMapping;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -65,7 +66,7 @@ public final class RemoteMounts {
     /** Location of the object of a path; empty if the path is not in a mounted directory. */
     public Optional<Location> locate(String path) {
         return directoryOf(path).map(directory -> {
-            RemoteStorageLocation mount = byDirectory.get(directory);
+            RemoteStorageLocation mount = Objects.requireNonNull(byDirectory.get(directory));
             String prefix = prefix(mount);
             String below = path.equals(directory) ? "" : path.substring(directory.length() + 1);
             return new Location(mount.getName(), mount.getBucket(), prefix + below);

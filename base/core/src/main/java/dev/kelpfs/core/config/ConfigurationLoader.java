@@ -124,8 +124,7 @@ public final class ConfigurationLoader {
     }
 
     private static List<String> values(Object value) {
-        if (!(value instanceof TomlArray)) return List.of(value.toString());
-        TomlArray array = (TomlArray) value;
+        if (!(value instanceof TomlArray array)) return List.of(value.toString());
         List<String> values = new ArrayList<>();
         for (int i = 0; i < array.size(); i++) values.add(array.get(i).toString());
         return values;

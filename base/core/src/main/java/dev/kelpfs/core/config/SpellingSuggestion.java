@@ -24,7 +24,8 @@ public final class SpellingSuggestion {
                 bestEdits = edits;
             }
         }
-        boolean near = best != null && bestEdits <= Math.max(1, (Math.max(given.length(), best.length()) + 2) / 3);
+        if (best == null) return Optional.empty();
+        boolean near = bestEdits <= Math.max(1, (Math.max(given.length(), best.length()) + 2) / 3);
         return near ? Optional.of(best) : Optional.empty();
     }
 

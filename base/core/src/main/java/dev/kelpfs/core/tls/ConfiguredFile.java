@@ -7,6 +7,7 @@ import dev.kelpfs.core.config.TextFileReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A file that a setting names.
@@ -33,7 +34,7 @@ record ConfiguredFile(String setting, String origin, Path path) {
         return text.get();
     }
 
-    ConfigurationException invalid(String what, Throwable cause) {
+    ConfigurationException invalid(String what, @Nullable Throwable cause) {
         return new ConfigurationException(this + " " + what, cause);
     }
 

@@ -57,7 +57,7 @@ final class ReloadableAuthorities extends X509ExtendedTrustManager {
         TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
         factory.init(store);
         for (TrustManager made : factory.getTrustManagers()) {
-            if (made instanceof X509ExtendedTrustManager) return (X509ExtendedTrustManager) made;
+            if (made instanceof X509ExtendedTrustManager manager) return manager;
         }
         throw new GeneralSecurityException("this Java runtime cannot judge X.509 certificates");
     }

@@ -103,8 +103,8 @@ public final class Tls {
     /** Reads the files again. @throws ConfigurationException if one cannot be used; nothing is changed then */
     void refresh() throws ConfigurationException {
         Optional<CertificateAndKey> fresh = identity(origin, files);
-        if (trust.isPresent() && trust.get() instanceof ReloadableAuthorities) {
-            ((ReloadableAuthorities) trust.get()).replaceBy(authorities(origin, files));
+        if (trust.isPresent() && trust.get() instanceof ReloadableAuthorities reloadable) {
+            reloadable.replaceBy(authorities(origin, files));
         }
         identity.ifPresent(shown -> fresh.ifPresent(shown::replaceBy));
     }

@@ -79,8 +79,8 @@ public final class TokenClaims {
     boolean areValidAt(Instant now) {
         Object expires = values.getOrDefault("exp", Double.POSITIVE_INFINITY);
         Object notBefore = values.getOrDefault("nbf", Double.NEGATIVE_INFINITY);
-        if (!(expires instanceof Double) || !(notBefore instanceof Double)) return false;
+        if (!(expires instanceof Double end) || !(notBefore instanceof Double start)) return false;
         double seconds = now.getEpochSecond();
-        return seconds < (Double) expires && seconds >= (Double) notBefore;
+        return seconds < end && seconds >= start;
     }
 }

@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -125,7 +126,9 @@ public final class FaultyDisk implements Disk {
             FileHistory history = new FileHistory(new byte[0]);
             changeName(new NameChange.Linked(name, history));
         }
-        return new FaultyFile(this, path, file, names.get(name));
+        @SuppressWarnings("NullAway") // a file created directly on the underlying disk has no history, but can still be read
+        DiskFile faulty = new FaultyFile(this, path, file, names.get(name));
+        return faulty;
     }
 
     @Override
@@ -154,7 +157,7 @@ public final class FaultyDisk implements Disk {
     public synchronized void rename(Path from, Path to) throws IOException {
         inject(DiskCall.Kind.RENAME, to, 0);
         live.rename(from, to);
-        FileHistory file = names.get(clean(from));
+        FileHistory file = Objects.requireNonNull(names.get(clean(from)));
         changeName(new NameChange.Renamed(clean(from), clean(to), file));
     }
 
@@ -217,7 +220,7 @@ public final class FaultyDisk implements Disk {
         DiskLock lock = live.lock(path, owner);
         Path name = clean(path);
         if (!names.containsKey(name)) changeName(new NameChange.Linked(name, new FileHistory(new byte[0])));
-        FileHistory file = names.get(name);
+        FileHistory file = Objects.requireNonNull(names.get(name));
         file.truncated(0);
         file.wrote(0, (owner + "\n").getBytes(StandardCharsets.UTF_8));
         return lock;

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Map;
 import java.util.Set;
@@ -85,7 +86,7 @@ public final class MemoryDisk implements Disk {
                     content = create(name);
                 }
             }
-            return new MemoryFile(path, content, mode != Open.READ);
+            return new MemoryFile(path, Objects.requireNonNull(content), mode != Open.READ);
         }
     }
 

@@ -7,6 +7,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -87,9 +88,14 @@ final class NativeCalls {
         return SENDFILE != null;
     }
 
+    /** Callers check availability first. The JIT compiler inlines this, so the handle remains a constant. */
+    private static MethodHandle linked(@Nullable MethodHandle function) {
+        return Objects.requireNonNull(function);
+    }
+
     static int open(ScratchMemory scratch, long path, int flags, int mode) {
         try {
-            return (int) (long) OPEN.invokeExact(scratch.errno, path, (long) flags, (long) mode, 0L, 0L);
+            return (int) (long) linked(OPEN).invokeExact(scratch.errno, path, (long) flags, (long) mode, 0L, 0L);
         } catch (Throwable impossible) {
             throw bug(impossible);
         }
@@ -97,7 +103,7 @@ final class NativeCalls {
 
     static int close(ScratchMemory scratch, int fd) {
         try {
-            return (int) (long) CLOSE.invokeExact(scratch.errno, (long) fd, 0L, 0L, 0L, 0L);
+            return (int) (long) linked(CLOSE).invokeExact(scratch.errno, (long) fd, 0L, 0L, 0L, 0L);
         } catch (Throwable impossible) {
             throw bug(impossible);
         }
@@ -105,7 +111,7 @@ final class NativeCalls {
 
     static long pread(ScratchMemory scratch, int fd, long address, long bytes, long offset) {
         try {
-            return (long) PREAD.invokeExact(scratch.errno, (long) fd, address, bytes, offset, 0L);
+            return (long) linked(PREAD).invokeExact(scratch.errno, (long) fd, address, bytes, offset, 0L);
         } catch (Throwable impossible) {
             throw bug(impossible);
         }
@@ -118,7 +124,7 @@ final class NativeCalls {
     static long preadNow(ScratchMemory scratch, int fd, long address, long bytes, long offset) {
         scratch.vector(0, address, bytes);
         try {
-            return (long) PREADV2.invokeExact(scratch.errno, (long) fd, scratch.vectorAddress(), 1L, offset, RWF_NOWAIT);
+            return (long) linked(PREADV2).invokeExact(scratch.errno, (long) fd, scratch.vectorAddress(), 1L, offset, RWF_NOWAIT);
         } catch (Throwable impossible) {
             throw bug(impossible);
         }
@@ -129,7 +135,7 @@ final class NativeCalls {
         // The call takes a pointer to the offset; the vector of the scratch memory has space for it.
         scratch.vector(0, offset, 0);
         try {
-            return (long) SENDFILE.invokeExact(scratch.errno, (long) socket, (long) fd, scratch.vectorAddress(), bytes, 0L);
+            return (long) linked(SENDFILE).invokeExact(scratch.errno, (long) socket, (long) fd, scratch.vectorAddress(), bytes, 0L);
         } catch (Throwable impossible) {
             throw bug(impossible);
         }
@@ -137,7 +143,7 @@ final class NativeCalls {
 
     static long pwrite(ScratchMemory scratch, int fd, long address, long bytes, long offset) {
         try {
-            return (long) PWRITE.invokeExact(scratch.errno, (long) fd, address, bytes, offset, 0L);
+            return (long) linked(PWRITE).invokeExact(scratch.errno, (long) fd, address, bytes, offset, 0L);
         } catch (Throwable impossible) {
             throw bug(impossible);
         }
@@ -146,7 +152,7 @@ final class NativeCalls {
     /** Writes the first {@code count} ranges of the scratch's vector. */
     static long pwritev(ScratchMemory scratch, int fd, int count, long offset) {
         try {
-            return (long) PWRITEV.invokeExact(scratch.errno, (long) fd, scratch.vectorAddress(), (long) count, offset, 0L);
+            return (long) linked(PWRITEV).invokeExact(scratch.errno, (long) fd, scratch.vectorAddress(), (long) count, offset, 0L);
         } catch (Throwable impossible) {
             throw bug(impossible);
         }
@@ -154,7 +160,7 @@ final class NativeCalls {
 
     static long size(ScratchMemory scratch, int fd) {
         try {
-            return (long) LSEEK.invokeExact(scratch.errno, (long) fd, 0L, SEEK_END, 0L, 0L);
+            return (long) linked(LSEEK).invokeExact(scratch.errno, (long) fd, 0L, SEEK_END, 0L, 0L);
         } catch (Throwable impossible) {
             throw bug(impossible);
         }
@@ -162,7 +168,7 @@ final class NativeCalls {
 
     static int ftruncate(ScratchMemory scratch, int fd, long size) {
         try {
-            return (int) (long) FTRUNCATE.invokeExact(scratch.errno, (long) fd, size, 0L, 0L, 0L);
+            return (int) (long) linked(FTRUNCATE).invokeExact(scratch.errno, (long) fd, size, 0L, 0L, 0L);
         } catch (Throwable impossible) {
             throw bug(impossible);
         }
@@ -170,7 +176,7 @@ final class NativeCalls {
 
     static int fdatasync(ScratchMemory scratch, int fd) {
         try {
-            return (int) (long) FDATASYNC.invokeExact(scratch.errno, (long) fd, 0L, 0L, 0L, 0L);
+            return (int) (long) linked(FDATASYNC).invokeExact(scratch.errno, (long) fd, 0L, 0L, 0L, 0L);
         } catch (Throwable impossible) {
             throw bug(impossible);
         }
@@ -178,7 +184,7 @@ final class NativeCalls {
 
     static int fsync(ScratchMemory scratch, int fd) {
         try {
-            return (int) (long) FSYNC.invokeExact(scratch.errno, (long) fd, 0L, 0L, 0L, 0L);
+            return (int) (long) linked(FSYNC).invokeExact(scratch.errno, (long) fd, 0L, 0L, 0L, 0L);
         } catch (Throwable impossible) {
             throw bug(impossible);
         }

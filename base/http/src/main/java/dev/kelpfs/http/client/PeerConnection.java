@@ -189,8 +189,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         PeerExchange running = exchange;
-        boolean closedBeforeUse = running != null && !answering && exchanges > 1 && running.takeRepeat();
-        if (closedBeforeUse) {
+        if (running != null && !answering && exchanges > 1 && running.takeRepeat()) {
             // The peer closed the reused connection before it saw this request.
             exchange = null;
             pool.connectionClosed(this);

@@ -32,7 +32,9 @@ final class StreamedExchange extends PeerExchange {
             taken = true;
             return head;
         } catch (ExecutionException failed) {
-            if (failed.getCause() instanceof PeerException known) throw new PeerException(known.kind(), known.getMessage());
+            if (failed.getCause() instanceof PeerException known) {
+                throw new PeerException(known.kind(), String.valueOf(known.getMessage()));
+            }
             throw new IllegalStateException("a request failed with an unexpected error", failed.getCause());
         } finally {
             // Interrupted: nobody reads the answer, so it is closed when it comes.

@@ -27,6 +27,7 @@ enum RequestParameters {
             Stream.of(values()).flatMap(kind -> kind.names.stream()).distinct().toList());
 
     private final String what;
+    @SuppressWarnings("ImmutableEnumChecker") // always an unmodifiable list
     private final List<String> names;
 
     RequestParameters(String what, List<String> names) {

@@ -19,6 +19,7 @@ import java.util.List;
  * <p>Source: docs/protocol/filer-http.md, Tokens.
  */
 final class TokenGuard {
+    @SuppressWarnings("StaticAssignmentOfThrowable") // has no stack trace or suppressed exceptions
     private static final HttpException REFUSED = new HttpException(401, "wrong jwt");
 
     private final AccessControl access;

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +47,7 @@ final class PeerFollower implements AutoCloseable {
     private volatile int signature;
     private volatile ReceivedStates states;
     /** On earlier streams. */
-    private volatile long appliedBefore;
+    private final AtomicLong appliedBefore = new AtomicLong();
     private volatile long completeNanos;
     private volatile boolean wasComplete;
     /** When the latest mark of this stream came; 0 if none did. */
@@ -98,7 +99,7 @@ final class PeerFollower implements AutoCloseable {
         } catch (PeerRejectedException old) {
             isRefused = true;
             isLetIn = false;
-            return old.getMessage();
+            return String.valueOf(old.getMessage());
         } catch (StatusRuntimeException refused) {
             return GrpcStatusText.of(refused.getStatus());
         } catch (Exception failed) {
@@ -155,7 +156,7 @@ final class PeerFollower implements AutoCloseable {
         }
         saved = position(parts.store(), signature);
         isKnown = saved.nanos() != 0;
-        appliedBefore += states.applied();
+        appliedBefore.addAndGet(states.applied());
         states = received(parts);
         markTicks = 0;
         FollowRequest request = FollowRequest.newBuilder().setSignature(parts.log().signature())
@@ -234,7 +235,7 @@ final class PeerFollower implements AutoCloseable {
     FollowedFiler status() {
         long behind = wasComplete ? parts.ticker().since(completeNanos).toMillis() : NEVER;
         return FollowedFiler.newBuilder().setAddress(address.toString()).setSignature(signature)
-                .setBehindMillis(behind).setApplied(appliedBefore + states.applied()).setProblem(problem).build();
+                .setBehindMillis(behind).setApplied(appliedBefore.get() + states.applied()).setProblem(problem).build();
     }
 
     @Override

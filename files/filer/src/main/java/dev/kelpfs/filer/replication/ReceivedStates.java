@@ -14,6 +14,7 @@ import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -97,7 +98,7 @@ final class ReceivedStates {
                 if (outcomes.get(i).get() == PathState.Outcome.HAS_CONTENTS) deletedDirectories.add(files.get(i));
             }
         } catch (ExecutionException failed) {
-            throw new IOException(failed.getCause().getMessage(), failed);
+            throw new IOException(Objects.requireNonNull(failed.getCause()).getMessage(), failed);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the filer stops");

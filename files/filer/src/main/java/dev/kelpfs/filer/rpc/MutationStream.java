@@ -61,7 +61,7 @@ final class MutationStream {
         try {
             change(request, answer);
         } catch (NamespaceException refused) {
-            fail(request, answer, refused.getMessage(), number(refused.reason()));
+            fail(request, answer, String.valueOf(refused.getMessage()), number(refused.reason()));
         } catch (EntryPathException noPath) {
             fail(request, answer, String.valueOf(noPath.getMessage()), noPath.isTooLong() ? NAME_TOO_LONG : INVALID);
         } catch (StatusException refused) {

@@ -36,7 +36,6 @@ public final class KnownFilers {
     /** A filer that is there has said by then how far it is. */
     private static final Duration RETURNING = Duration.ofHours(1);
 
-    private final EntryStore store;
     private final ChangeLog log;
     private final boolean isInGroup;
     /** By signature, as it is saved. Guarded by this. */
@@ -49,8 +48,7 @@ public final class KnownFilers {
     private final long openedNanos;
     private final ReadWriteLock applying = new ReentrantReadWriteLock(true);
 
-    private KnownFilers(EntryStore store, ChangeLog log, Ticker ticker, boolean isInGroup) {
-        this.store = store;
+    private KnownFilers(ChangeLog log, Ticker ticker, boolean isInGroup) {
         this.log = log;
         this.isInGroup = isInGroup;
         this.waited = new LaggedPosition(log, ticker, WAIT);
@@ -65,7 +63,7 @@ public final class KnownFilers {
      *     one by filer.migrate. So it remembers no new filers, because its deletions would wait for them until they are forgotten
      */
     public static KnownFilers open(EntryStore store, ChangeLog log, Ticker ticker, boolean isInGroup) throws IOException {
-        KnownFilers filers = new KnownFilers(store, log, ticker, isInGroup);
+        KnownFilers filers = new KnownFilers(log, ticker, isInGroup);
         // Others may have the names since before they were remembered.
         if (isInGroup && log.recordsVersions()) log.share();
         Optional<ByteString> saved = store.value(KEY);

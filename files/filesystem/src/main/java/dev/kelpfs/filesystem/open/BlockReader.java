@@ -8,6 +8,7 @@ import java.io.InterruptedIOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
@@ -71,7 +72,8 @@ final class BlockReader {
             return reading.get();
         } catch (ExecutionException failed) {
             blocks.remove(index);
-            throw new IOException("the file cannot be read: " + failed.getCause().getMessage(), failed.getCause());
+            Throwable cause = Objects.requireNonNull(failed.getCause());
+            throw new IOException("the file cannot be read: " + cause.getMessage(), cause);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while the file was read");

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
@@ -90,7 +91,8 @@ final class PieceStore {
             storing.remove();
         } catch (ExecutionException failed) {
             storing.remove();
-            failure = new IOException("a part of the file cannot be stored: " + failed.getCause().getMessage(), failed.getCause());
+            Throwable cause = Objects.requireNonNull(failed.getCause());
+            failure = new IOException("a part of the file cannot be stored: " + cause.getMessage(), cause);
             throw failure;
         } catch (InterruptedException interrupted) {
             // The piece is still on its way. Whoever closes the file waits for it.
@@ -116,9 +118,8 @@ final class PieceStore {
                 collect();
             } catch (InterruptedIOException stopping) {
                 break;
-            } catch (IOException neverStored) {
+            } catch (IOException _) {
                 // A piece that failed has left nothing behind.
-                continue;
             }
         }
         storing.clear();

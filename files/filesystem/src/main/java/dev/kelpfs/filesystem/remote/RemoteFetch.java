@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -238,8 +239,9 @@ final class RemoteFetch {
         } catch (ExecutionException failed) {
             if (failed.getCause() instanceof ConflictingStateException state) throw state;
             if (failed.getCause() instanceof KelpException later && later.reason() == KelpException.Reason.UNAVAILABLE) throw later;
+            Throwable cause = Objects.requireNonNull(failed.getCause());
             throw new IOException(
-                    path + " could not be fetched from its remote storage: " + failed.getCause().getMessage(), failed.getCause());
+                    path + " could not be fetched from its remote storage: " + cause.getMessage(), cause);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for " + path);

@@ -184,6 +184,7 @@ final class GroupCommit {
         return eventNanos > nanos;
     }
 
+    @SuppressWarnings("WaitNotInLoop") // callers poll in a loop, so an early return is harmless
     boolean awaitAfter(long nanos, Duration limit) throws InterruptedException {
         if (eventNanos > nanos) return true;
         synchronized (news) {

@@ -90,7 +90,7 @@ public final class FileLocks {
         List<PosixLockRange> locks = files.computeIfAbsent(file, none -> new ArrayList<>());
         locks.removeIf(lock -> lock.getSid() == session);
         for (PosixLockRange lock : held) {
-            if (locks.size() < MAX_LOCKS_OF_FILE && locks.stream().noneMatch(other -> excludes(other, lock))) put(locks, lock);
+            if (locks.size() < MAX_LOCKS_OF_FILE && locks.stream().noneMatch(existing -> excludes(existing, lock))) put(locks, lock);
         }
         if (locks.isEmpty()) files.remove(file);
     }

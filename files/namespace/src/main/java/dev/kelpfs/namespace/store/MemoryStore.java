@@ -14,6 +14,8 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -79,7 +81,7 @@ public class MemoryStore implements EntryStore {
     public void read(Journal journal, long after, Predicate<JournalRecord> visitor) {
         List<JournalRecord> now = new ArrayList<>();
         synchronized (this) {
-            journals.get(journal).tailMap(after, false).forEach((number, bytes) -> now.add(new JournalRecord(number, bytes)));
+            records(journal).tailMap(after, false).forEach((number, bytes) -> now.add(new JournalRecord(number, bytes)));
         }
         for (JournalRecord record : now) {
             if (!visitor.test(record)) return;
@@ -88,7 +90,7 @@ public class MemoryStore implements EntryStore {
 
     @Override
     public synchronized long lastNumber(Journal journal) {
-        return journals.get(journal).isEmpty() ? 0 : journals.get(journal).lastKey();
+        return records(journal).isEmpty() ? 0 : records(journal).lastKey();
     }
 
     @Override
@@ -112,9 +114,9 @@ public class MemoryStore implements EntryStore {
                 if (value.isEmpty()) values.remove(key);
                 else values.put(key, value);
             }
-            case StoreChange.Append(Journal journal, long number, ByteString bytes) -> journals.get(journal).put(number, bytes);
+            case StoreChange.Append(Journal journal, long number, ByteString bytes) -> records(journal).put(number, bytes);
             case StoreChange.Remove(Journal journal, long first, long last) ->
-                    journals.get(journal).subMap(first, true, last, true).clear();
+                    records(journal).subMap(first, true, last, true).clear();
         }
     }
 
@@ -122,7 +124,11 @@ public class MemoryStore implements EntryStore {
         children(path.parent()).put(path.name(), entry.toBuilder().setName(path.name()).build());
     }
 
-    private TreeMap<String, Entry> children(EntryPath directory) {
+    private NavigableMap<Long, ByteString> records(Journal journal) {
+        return Objects.requireNonNull(journals.get(journal));
+    }
+
+    private NavigableMap<String, Entry> children(EntryPath directory) {
         return directories.computeIfAbsent(directory, missing -> new TreeMap<>(BY_BYTES));
     }
 

@@ -76,7 +76,8 @@ final class GoogleStorage implements RemoteStorage {
                 .setApplicationName("Kelp");
         if (!endpoint.isEmpty()) client.setRootUrl(endpoint.endsWith("/") ? endpoint : endpoint + "/");
         boolean isKnown = project.isEmpty() && login.isPresent() && login.get() instanceof ServiceAccountCredentials;
-        return new GoogleStorage(client.build(), isKnown ? ((ServiceAccountCredentials) login.get()).getProjectId() : project);
+        String accountProject = isKnown ? ((ServiceAccountCredentials) login.get()).getProjectId() : null;
+        return new GoogleStorage(client.build(), accountProject == null ? project : accountProject);
     }
 
     /** Other kinds of credentials name addresses and files that would be read. */
@@ -131,7 +132,7 @@ final class GoogleStorage implements RemoteStorage {
             throw concernsAll(refused.getStatusCode())
                     ? new StorageUnavailableException(message, refused, isRefusal) : new IOException(message, refused);
         } catch (ContentException content) {
-            throw new IOException(what + " failed: " + content.getCause().getMessage(), content);
+            throw new IOException(what + " failed: " + content.getMessage(), content);
         } catch (IOException failed) {
             // The connection has failed, or the login.
             throw new StorageUnavailableException(what + " failed: " + failed.getMessage(), failed);

@@ -11,6 +11,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
@@ -91,7 +92,8 @@ final class S3Storage implements RemoteStorage {
             boolean isRefusal = failed instanceof S3Exception answer && answer.statusCode() < SERVER_ERROR;
             throw concernsAll(failed) ? new StorageUnavailableException(message, failed, isRefusal) : new IOException(message, failed);
         } catch (UncheckedIOException failed) {
-            throw new IOException(what + " failed: " + failed.getCause().getMessage(), failed.getCause());
+            Throwable cause = Objects.requireNonNull(failed.getCause());
+            throw new IOException(what + " failed: " + cause.getMessage(), cause);
         }
     }
 

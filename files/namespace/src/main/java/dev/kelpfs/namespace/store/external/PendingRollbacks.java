@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -105,10 +106,11 @@ final class PendingRollbacks {
     }
 
     private void forget(String location) throws IOException {
-        Optional<RowChange> removal = records.get(location).removal();
+        ChangeRecord record = Objects.requireNonNull(records.get(location));
+        Optional<RowChange> removal = record.removal();
         if (removal.isEmpty()) return;
         database.write(List.of(removal.get()));
-        records.get(location).removed();
+        record.removed();
     }
 
     /** What a change would replace. */
@@ -151,7 +153,7 @@ final class PendingRollbacks {
                 first = part.getValue();
                 continue;
             }
-            records.get(part.getKey()).write(part.getValue(), now);
+            Objects.requireNonNull(records.get(part.getKey())).write(part.getValue(), now);
             before.put(part.getKey(), part.getValue());
         }
         return first;

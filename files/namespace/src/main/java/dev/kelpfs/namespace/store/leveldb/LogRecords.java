@@ -61,6 +61,7 @@ final class LogRecords {
         }
     }
 
+    @SuppressWarnings("ByteBufferBackingArray") // the block comes from ByteBuffer.allocate, so its array offset is 0
     private void addAll(ByteBuffer block) throws IOException {
         int at = 0;
         while (at + HEADER <= block.limit()) {
