@@ -1,5 +1,6 @@
 package dev.kelpfs.content;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Request;
 import java.time.Duration;
@@ -34,8 +35,11 @@ public final class InFlightLimiter {
     private final Condition decreased = lock.newCondition();
 
     /** The requests that wait, by an object for each. The following are guarded by {@code lock}. */
+    @GuardedBy("lock")
     private final Deque<Object> waiting = new ArrayDeque<>();
+    @GuardedBy("lock")
     private long inFlightBytes;
+    @GuardedBy("lock")
     private int inFlight;
 
     /** Limits only the bytes. */
@@ -74,6 +78,7 @@ public final class InFlightLimiter {
         }
     }
 
+    @GuardedBy("lock")
     private boolean exceedsLimits() {
         return limitBytes > 0 && inFlightBytes > limitBytes || limitRequests > 0 && inFlight >= limitRequests;
     }
@@ -97,18 +102,22 @@ public final class InFlightLimiter {
     public void acquire(long bytes, BooleanSupplier abandoned) throws InterruptedException {
         lock.lockInterruptibly();
         Object place = new Object();
-        waiting.addLast(place);
         try {
-            awaitPlace(place, abandoned);
-            inFlightBytes += bytes;
-            inFlight++;
+            try {
+                waiting.addLast(place);
+                awaitPlace(place, abandoned);
+                inFlightBytes += bytes;
+                inFlight++;
+            } finally {
+                waiting.remove(place);
+                decreased.signalAll();
+            }
         } finally {
-            waiting.remove(place);
-            decreased.signalAll();
             lock.unlock();
         }
     }
 
+    @GuardedBy("lock")
     private void awaitPlace(Object place, BooleanSupplier abandoned) throws InterruptedException {
         long left = maxWait.toNanos();
         boolean waits = false;

@@ -1,5 +1,6 @@
 package dev.kelpfs.core;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +15,7 @@ public final class ByteRate {
     private final long bytesPerSecond;
     private final Ticker ticker;
     /** When the next bytes may be sent; guarded by this. */
+    @GuardedBy("this")
     private long dueNanos;
 
     /** @param bytesPerSecond 0 for no limit */

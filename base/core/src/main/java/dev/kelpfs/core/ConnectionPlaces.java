@@ -1,5 +1,6 @@
 package dev.kelpfs.core;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Map;
@@ -11,7 +12,9 @@ import java.util.Map;
 public final class ConnectionPlaces {
     private final int most;
     // Both are guarded by this.
+    @GuardedBy("this")
     private final Map<InetAddress, Integer> byAddress = new HashMap<>();
+    @GuardedBy("this")
     private int taken;
 
     /** @param most connections at the same time */

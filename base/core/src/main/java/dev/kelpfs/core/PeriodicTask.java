@@ -1,5 +1,6 @@
 package dev.kelpfs.core;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.ThreadFactory;
@@ -28,7 +29,9 @@ public final class PeriodicTask implements AutoCloseable {
     private final Thread thread;
     private volatile boolean isClosed;
     /** Guarded by this, like the next. */
+    @GuardedBy("this")
     private boolean isPausing;
+    @GuardedBy("this")
     private boolean interruptsAction = true;
     /** Of the thread alone. */
     private boolean isFailing;

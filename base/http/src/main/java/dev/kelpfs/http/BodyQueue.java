@@ -1,5 +1,6 @@
 package dev.kelpfs.http;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -21,12 +22,19 @@ public final class BodyQueue implements BodyReader {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     // Guarded by lock.
+    @GuardedBy("lock")
     private final Deque<ByteBuf> pieces = new ArrayDeque<>();
+    @GuardedBy("lock")
     private int waitingBytes;
+    @GuardedBy("lock")
     private boolean full;
+    @GuardedBy("lock")
     private boolean requested;
+    @GuardedBy("lock")
     private boolean complete;
+    @GuardedBy("lock")
     private boolean closed;
+    @GuardedBy("lock")
     private @Nullable Supplier<? extends IOException> failure;
 
     /**
@@ -131,6 +139,7 @@ public final class BodyQueue implements BodyReader {
     }
 
     /** Waits for a piece. @return false at the end of the body */
+    @GuardedBy("lock")
     private boolean await() throws IOException {
         while (true) {
             if (failure != null) throw failure.get();
@@ -150,6 +159,7 @@ public final class BodyQueue implements BodyReader {
         }
     }
 
+    @GuardedBy("lock")
     private int move(ByteBuffer target) {
         int start = target.position();
         while (target.hasRemaining() && !pieces.isEmpty()) {
@@ -168,6 +178,7 @@ public final class BodyQueue implements BodyReader {
         return budget.isExceeded() ? Math.min(BufferBudget.SMALL_BYTES, windowBytes) : windowBytes;
     }
 
+    @GuardedBy("lock")
     private void dropAll() {
         pieces.forEach(ByteBuf::release);
         pieces.clear();

@@ -1,5 +1,6 @@
 package dev.kelpfs.http;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.ConnectionPlaces;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
@@ -38,6 +39,7 @@ final class ServerContext {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition connectionGone = lock.newCondition();
     /** Guarded by lock. */
+    @GuardedBy("lock")
     private int connections;
 
     private volatile boolean draining;

@@ -1,5 +1,6 @@
 package dev.kelpfs.http;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.netty.buffer.ByteBuf;
 import io.netty.util.ReferenceCounted;
 import java.io.IOException;
@@ -28,7 +29,9 @@ final class StreamedResponse implements BodySink, Runnable {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition moved = lock.newCondition();
     // Guarded by lock.
+    @GuardedBy("lock")
     private long inFlightBytes;
+    @GuardedBy("lock")
     private boolean gone;
 
     // For the writer's thread only.

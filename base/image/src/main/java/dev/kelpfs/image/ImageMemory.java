@@ -1,5 +1,6 @@
 package dev.kelpfs.image;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -23,8 +24,11 @@ final class ImageMemory {
     private final ReentrantLock lock = new ReentrantLock();
 
     /** Guarded by {@code lock}, as are the next two and all fields of shares. */
+    @GuardedBy("lock")
     private final List<Share> waiting = new ArrayList<>();
+    @GuardedBy("lock")
     private long freeBytes;
+    @GuardedBy("lock")
     private long resultBytesHeld;
 
     ImageMemory(long bytes) {
@@ -70,6 +74,7 @@ final class ImageMemory {
     }
 
     /** Grants free memory to waiting requests. The caller holds the lock. */
+    @GuardedBy("lock")
     private void grant() {
         for (Iterator<Share> asks = waiting.iterator(); asks.hasNext(); ) {
             Share next = asks.next();
@@ -135,6 +140,7 @@ final class ImageMemory {
             }
         }
 
+        @GuardedBy("lock")
         private void change(long newBytes) {
             freeBytes += bytes - newBytes;
             bytes = newBytes;

@@ -1,5 +1,6 @@
 package dev.kelpfs.rpc;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
@@ -33,7 +34,9 @@ final class MessageRefusals implements ServerInterceptor {
     /** A call itself is not safe for several threads. */
     private static final class RefusableCall<Q, A> extends SimpleForwardingServerCall<Q, A> implements ReceivedMessages.Refusal {
         // Both are guarded by this.
+        @GuardedBy("this")
         private boolean isRefused;
+        @GuardedBy("this")
         private boolean isClosed;
 
         RefusableCall(ServerCall<Q, A> call) {

@@ -1,5 +1,6 @@
 package dev.kelpfs.rpc;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.ServerStreamTracer;
@@ -28,13 +29,20 @@ final class ReceivedMessages extends ServerStreamTracer {
     private volatile boolean hasOne;
 
     // Of the present message; guarded by this.
+    @GuardedBy("this")
     private long wireBytes;
+    @GuardedBy("this")
     private long plainBytes;
+    @GuardedBy("this")
     private long taken;
+    @GuardedBy("this")
     private boolean isArriving;
+    @GuardedBy("this")
     private int checks;
 
+    @GuardedBy("this")
     private @Nullable Status refused;
+    @GuardedBy("this")
     private @Nullable Refusal call;
 
     private ReceivedMessages(MessageMemory memory, String method, int maxBytes) {
@@ -136,6 +144,7 @@ final class ReceivedMessages extends ServerStreamTracer {
         }
     }
 
+    @GuardedBy("this")
     private void arrived() {
         if (!isArriving) return;
         isArriving = false;
@@ -147,11 +156,13 @@ final class ReceivedMessages extends ServerStreamTracer {
         release();
     }
 
+    @GuardedBy("this")
     private @Nullable Status grow(long bytes) {
         if (refused != null) return refused;
         return bytes > maxBytes ? exhausted("its messages have at most " + maxBytes / MEBIBYTE + " MiB") : hold(bytes);
     }
 
+    @GuardedBy("this")
     private @Nullable Status hold(long bytes) {
         long missing = bytes - MessageMemory.FREE_BYTES - taken;
         if (missing <= 0) return null;

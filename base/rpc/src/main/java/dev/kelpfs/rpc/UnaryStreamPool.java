@@ -1,5 +1,6 @@
 package dev.kelpfs.rpc;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -57,7 +58,9 @@ public final class UnaryStreamPool<Q, A> {
         private final Channel server;
         private final ClientCall<Q, A> call;
         /** Of the request that waits; guarded by this, as the next. */
+        @GuardedBy("this")
         private @Nullable CompletableFuture<Optional<A>> response;
+        @GuardedBy("this")
         private @Nullable Status end;
 
         Stream(Channel server, MethodDescriptor<Q, A> method) {

@@ -1,5 +1,6 @@
 package dev.kelpfs.serving;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.tls.ClientTls;
 import dev.kelpfs.http.ListenAddresses;
@@ -28,6 +29,7 @@ public final class Server implements AutoCloseable {
     private final AtomicBoolean left = new AtomicBoolean();
     private final StopDeadline stop;
     /** Components to close, the last one first; guarded by this. */
+    @GuardedBy("this")
     private final Deque<AutoCloseable> parts;
 
     private Server(String kind, ServerBuilder built) {

@@ -1,5 +1,6 @@
 package dev.kelpfs.chunks;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.kelpfs.client.Placement;
 import dev.kelpfs.core.FileId;
@@ -33,6 +34,7 @@ public final class ChunkManifests {
 
     private final ChunkContents contents;
     /** What {@link #resolve} has loaded last; a manifest never changes. Guarded by itself. */
+    @GuardedBy("itself")
     private final Map<FileId, List<FileChunk>> recent = new LinkedHashMap<>();
 
     public ChunkManifests(ChunkStore store) {

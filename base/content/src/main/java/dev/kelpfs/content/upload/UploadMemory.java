@@ -1,5 +1,6 @@
 package dev.kelpfs.content.upload;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.Ticker;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -30,8 +31,11 @@ public final class UploadMemory {
     private final ReentrantLock lock = new ReentrantLock();
 
     /** Guarded by {@code lock}, as are the next two. */
+    @GuardedBy("lock")
     private final List<Waiter> waiters = new ArrayList<>();
+    @GuardedBy("lock")
     private final Map<InetAddress, Long> heldByClient = new HashMap<>();
+    @GuardedBy("lock")
     private long freeBytes;
 
     private volatile long refusedAtNanos;
@@ -66,21 +70,24 @@ public final class UploadMemory {
         lock.lockInterruptibly();
         Waiter waiter = new Waiter(client, capped(bytes), lock.newCondition());
         try {
-            waiters.add(waiter);
-            grant();
-            long left = maxWait.toNanos();
-            while (!waiter.granted && left > 0) left = waiter.turn.awaitNanos(left);
-            if (!waiter.granted) {
-                refusedAtNanos = ticker.nanos();
-                refusedOnce = true;
+            try {
+                waiters.add(waiter);
+                grant();
+                long left = maxWait.toNanos();
+                while (!waiter.granted && left > 0) left = waiter.turn.awaitNanos(left);
+                if (!waiter.granted) {
+                    refusedAtNanos = ticker.nanos();
+                    refusedOnce = true;
+                }
+                return waiter.granted;
+            } catch (InterruptedException interrupted) {
+                if (waiter.granted) free(client, waiter.bytes);
+                throw interrupted;
+            } finally {
+                // The next in the queue may fit where this one did not.
+                if (waiters.remove(waiter)) grant();
             }
-            return waiter.granted;
-        } catch (InterruptedException interrupted) {
-            if (waiter.granted) free(client, waiter.bytes);
-            throw interrupted;
         } finally {
-            // The next in the queue may fit where this one did not.
-            if (waiters.remove(waiter)) grant();
             lock.unlock();
         }
     }
@@ -130,6 +137,7 @@ public final class UploadMemory {
     }
 
     /** The caller holds the lock. */
+    @GuardedBy("lock")
     private void free(InetAddress client, long bytes) {
         freeBytes += bytes;
         heldByClient.computeIfPresent(client, (_, held) -> held > bytes ? held - bytes : null);
@@ -137,6 +145,7 @@ public final class UploadMemory {
     }
 
     /** Grants free memory to waiting uploads. Large requests are not overtaken by small ones. The caller holds the lock. */
+    @GuardedBy("lock")
     private void grant() {
         while (!waiters.isEmpty()) {
             Waiter next = next();
@@ -150,6 +159,7 @@ public final class UploadMemory {
         hasWaiters = !waiters.isEmpty();
     }
 
+    @GuardedBy("lock")
     private Waiter next() {
         for (Waiter waiter : waiters) {
             if (heldByClient.getOrDefault(waiter.client, 0L) < totalBytes / 2) return waiter;

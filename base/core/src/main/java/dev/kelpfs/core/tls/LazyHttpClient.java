@@ -1,5 +1,6 @@
 package dev.kelpfs.core.tls;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.net.http.HttpClient;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class LazyHttpClient {
     private final HttpClient.Builder settings;
     /** Guarded by this. */
+    @GuardedBy("this")
     private @Nullable HttpClient client;
 
     /** @param settings complete, and not changed any more */

@@ -1,5 +1,6 @@
 package dev.kelpfs.core.tls;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.config.KnownKey;
@@ -34,6 +35,7 @@ public final class TlsSettings {
     private final TextFileReader files;
     private final TlsProtocols versions;
     /** Guarded by this. */
+    @GuardedBy("this")
     private final List<Tls> created = new ArrayList<>();
 
     /** @throws ConfigurationException if {@code tls.*} has an unsupported value */

@@ -1,5 +1,6 @@
 package dev.kelpfs.disk.faulty;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.disk.DiskLock;
@@ -37,11 +38,17 @@ public final class FaultyDisk implements Disk {
     private final FaultPlan plan;
 
     // All guarded by this.
+    @GuardedBy("this")
     private final Map<Path, FileHistory> names = new HashMap<>();
+    @GuardedBy("this")
     private final Map<Path, FileHistory> durableNames = new HashMap<>();
+    @GuardedBy("this")
     private final List<NameChange> namesSince = new ArrayList<>();
+    @GuardedBy("this")
     private int calls;
+    @GuardedBy("this")
     private boolean crashed;
+    @GuardedBy("this")
     private @Nullable TornWrite torn;
 
     private record TornWrite(FileHistory file, long offset, byte[] bytes) {}
@@ -185,10 +192,10 @@ public final class FaultyDisk implements Disk {
             covered.addAll(places);
             durable.add(change);
         }
-        namesSince.removeIf(change -> {
+        for (NameChange change : namesSince) {
             if (durable.contains(change)) apply(change, durableNames);
-            return durable.contains(change);
-        });
+        }
+        namesSince.removeIf(durable::contains);
     }
 
     @Override
@@ -282,6 +289,7 @@ public final class FaultyDisk implements Disk {
         if (crashed) throw new CrashedException();
     }
 
+    @GuardedBy("this")
     private void changeName(NameChange change) {
         apply(change, names);
         namesSince.add(change);

@@ -1,5 +1,6 @@
 package dev.kelpfs.disk.memory;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.disk.DiskFullException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -16,11 +17,17 @@ final class MemoryContent {
     private final InstantSource clock;
 
     // All guarded by this.
+    @GuardedBy("this")
     private byte[] bytes;
+    @GuardedBy("this")
     private boolean shared; // the array is used elsewhere too, and must be copied before a change
+    @GuardedBy("this")
     private int size;
+    @GuardedBy("this")
     private long taken; // space for content and reservations; 0 after the file was removed
+    @GuardedBy("this")
     private Instant modified;
+    @GuardedBy("this")
     private boolean hasName = true;
 
     MemoryContent(Path path, MemorySpace space, InstantSource clock) {
@@ -70,6 +77,7 @@ final class MemoryContent {
         modified = clock.instant();
     }
 
+    @GuardedBy("this")
     private void copyBytes(int capacity) {
         bytes = Arrays.copyOf(bytes, capacity);
         shared = false;
@@ -80,6 +88,7 @@ final class MemoryContent {
         take(bytes);
     }
 
+    @GuardedBy("this")
     private void take(long bytes) throws DiskFullException {
         if (!hasName || bytes <= taken) return;
         space.take(path, bytes - taken);

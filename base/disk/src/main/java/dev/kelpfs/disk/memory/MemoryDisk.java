@@ -1,5 +1,6 @@
 package dev.kelpfs.disk.memory;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.disk.DiskLock;
@@ -32,8 +33,11 @@ public final class MemoryDisk implements Disk {
     private final MemorySpace space;
 
     // Names are guarded by this; each content has its own lock.
+    @GuardedBy("this")
     private final Map<Path, MemoryContent> files = new TreeMap<>();
+    @GuardedBy("this")
     private final Set<Path> directories = new HashSet<>();
+    @GuardedBy("this")
     private final Map<Path, String> locks = new HashMap<>();
 
     /**
@@ -61,9 +65,11 @@ public final class MemoryDisk implements Disk {
         for (Path directory : directories) disk.createDirectories(directory);
         for (Map.Entry<Path, byte[]> each : contents.entrySet()) {
             Path name = clean(each.getKey());
-            disk.checkParent(name);
-            disk.space.take(name, each.getValue().length);
-            disk.files.put(name, new MemoryContent(name, each.getValue(), disk.space, clock));
+            synchronized (disk) {
+                disk.checkParent(name);
+                disk.space.take(name, each.getValue().length);
+                disk.files.put(name, new MemoryContent(name, each.getValue(), disk.space, clock));
+            }
         }
         return disk;
     }
@@ -97,6 +103,7 @@ public final class MemoryDisk implements Disk {
         };
     }
 
+    @GuardedBy("this")
     private MemoryContent create(Path name) throws NoSuchFileException {
         checkParent(name);
         MemoryContent content = new MemoryContent(name, space, clock);
@@ -104,6 +111,7 @@ public final class MemoryDisk implements Disk {
         return content;
     }
 
+    @GuardedBy("this")
     private void checkParent(Path name) throws NoSuchFileException {
         Path parent = name.getParent();
         if (parent != null && !directoryExists(parent)) throw new NoSuchFileException(name.toString());
@@ -229,12 +237,14 @@ public final class MemoryDisk implements Disk {
         return Set.copyOf(directories);
     }
 
+    @GuardedBy("this")
     private MemoryContent content(Path path) throws NoSuchFileException {
         MemoryContent content = files.get(clean(path));
         if (content == null) throw new NoSuchFileException(path.toString());
         return content;
     }
 
+    @GuardedBy("this")
     private boolean directoryExists(Path name) {
         return name.getParent() == null || directories.contains(name);
     }
@@ -246,6 +256,7 @@ public final class MemoryDisk implements Disk {
 
     private final class MemoryLock implements DiskLock {
         private final Path name;
+        @GuardedBy("MemoryDisk.this")
         private boolean held = true; // guarded by the disk
 
         private MemoryLock(Path name) {

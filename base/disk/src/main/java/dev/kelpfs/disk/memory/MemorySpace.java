@@ -1,5 +1,6 @@
 package dev.kelpfs.disk.memory;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.disk.DiskFullException;
 import dev.kelpfs.disk.DiskSpace;
 import java.nio.file.Path;
@@ -7,6 +8,7 @@ import java.nio.file.Path;
 /** The capacity that all files of one memory disk share. */
 final class MemorySpace {
     private final long capacityBytes;
+    @GuardedBy("this")
     private long usedBytes; // guarded by this
 
     MemorySpace(long capacityBytes) {

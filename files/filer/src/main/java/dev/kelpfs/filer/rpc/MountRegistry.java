@@ -1,5 +1,6 @@
 package dev.kelpfs.filer.rpc;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.wire.filer.MountInfo;
 import dev.kelpfs.wire.filer.MountListResponse;
@@ -19,6 +20,7 @@ final class MountRegistry {
 
     private final Ticker ticker;
     /** By address; guarded by this. */
+    @GuardedBy("this")
     private final Map<String, Mount> mounts = new HashMap<>();
 
     MountRegistry(Ticker ticker) {
@@ -42,6 +44,7 @@ final class MountRegistry {
         return all.build();
     }
 
+    @GuardedBy("this")
     private void dropOld() {
         mounts.values().removeIf(mount -> ticker.since(mount.sinceNanos).compareTo(mount.time) > 0);
     }

@@ -1,5 +1,6 @@
 package dev.kelpfs.filesystem.data;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.client.Assignment;
 import dev.kelpfs.client.KelpClient;
 import dev.kelpfs.client.Placement;
@@ -53,13 +54,18 @@ public final class FileIdLeases implements AutoCloseable {
     /** The reserved ids of one placement. Its fields are guarded by its lock. */
     private static final class Lease {
         final ReentrantLock lock = new ReentrantLock();
+        @GuardedBy("lock")
         final Deque<Assignment> ids = new ArrayDeque<>();
+        @GuardedBy("lock")
         int group;
+        @GuardedBy("lock")
         long startNanos;
         /** Whether each id needs its own token, and so its own request. Not guarded. */
         volatile boolean hasTokens;
         /** The latest failure, which all get who have waited for it. */
+        @GuardedBy("lock")
         @Nullable IOException failure;
+        @GuardedBy("lock")
         long failedNanos;
     }
 
@@ -94,6 +100,7 @@ public final class FileIdLeases implements AutoCloseable {
         }
     }
 
+    @GuardedBy("lease.lock")
     private void fill(Lease lease, Placement placement) throws IOException {
         try {
             lease.ids.addAll(reserve(placement, lease.group));
@@ -120,6 +127,7 @@ public final class FileIdLeases implements AutoCloseable {
         }
     }
 
+    @GuardedBy("lease.lock")
     private void release(Lease lease) {
         if (lease.ids.isEmpty()) return;
         List<FileId> unused = lease.ids.stream().map(Assignment::id).toList();

@@ -1,5 +1,6 @@
 package dev.kelpfs.filesystem.data;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.namespace.changelog.ChangeLog;
@@ -39,10 +40,13 @@ public final class KnownFilers {
     private final ChangeLog log;
     private final boolean isInGroup;
     /** By signature, as it is saved. Guarded by this. */
+    @GuardedBy("this")
     private final Map<Integer, KnownFiler> known = new HashMap<>();
     /** What has arrived since this process started, by signature. Guarded by this. */
+    @GuardedBy("this")
     private final Map<Integer, Long> confirmed = new HashMap<>();
     /** Guarded by this. */
+    @GuardedBy("this")
     private final LaggedPosition waited;
     private final Ticker ticker;
     private final long openedNanos;
@@ -69,7 +73,9 @@ public final class KnownFilers {
         Optional<ByteString> saved = store.value(KEY);
         if (saved.isEmpty()) return filers;
         for (KnownFiler each : dev.kelpfs.wire.kelp.KnownFilers.parseFrom(saved.get()).getFilersList()) {
-            filers.known.put(each.getSignature(), each);
+            synchronized (filers) {
+                filers.known.put(each.getSignature(), each);
+            }
             log.share();
         }
         return filers;
@@ -145,6 +151,7 @@ public final class KnownFilers {
     }
 
     /** Saves first and remembers then: if the change is refused, the filer must not count as known. */
+    @GuardedBy("this")
     private void save(KnownFiler filer) throws IOException {
         Map<Integer, KnownFiler> all = new HashMap<>(known);
         all.put(filer.getSignature(), filer);

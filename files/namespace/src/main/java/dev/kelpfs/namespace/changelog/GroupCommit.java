@@ -1,5 +1,6 @@
 package dev.kelpfs.namespace.changelog;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.entry.EntryPath;
@@ -43,6 +44,7 @@ final class GroupCommit {
     private final AtomicBoolean hasWriter = new AtomicBoolean();
     private final ReentrantLock writing = new ReentrantLock();
     /** The latest assigned time. Guarded by {@link #writing}. */
+    @GuardedBy("writing")
     private long givenNanos;
     /** The time of the latest transaction. Everything up to it can be read. */
     private volatile long committedNanos;
@@ -193,6 +195,7 @@ final class GroupCommit {
         return eventNanos > nanos;
     }
 
+    @GuardedBy("writing")
     private void writeGroup() {
         List<Waiting> group = new ArrayList<>();
         boolean durable = false;
@@ -252,6 +255,7 @@ final class GroupCommit {
         }
     }
 
+    @GuardedBy("writing")
     private void collect(Waiting waiting) throws IOException {
         StoreTransaction transaction = waiting.transaction;
         List<StoreChange> changes = waiting.changes;
@@ -278,6 +282,7 @@ final class GroupCommit {
         }
     }
 
+    @GuardedBy("writing")
     private long nextNanos() {
         givenNanos = LogEpochs.likeStart(openedNanos, Math.max(givenNanos + 1, nanos(clock.instant())));
         return givenNanos;

@@ -1,5 +1,6 @@
 package dev.kelpfs.namespace.lock;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.wire.filer.PosixLockRange;
 import java.time.Duration;
@@ -24,8 +25,10 @@ public final class FileLocks {
     private final Ticker ticker;
     private final long startNanos;
     /** Guarded by this, like the next. */
+    @GuardedBy("this")
     private final Map<String, List<PosixLockRange>> files = new HashMap<>();
     /** Time of the last keep-alive of each session. */
+    @GuardedBy("this")
     private final Map<Long, Long> sessions = new HashMap<>();
 
     public FileLocks(Ticker ticker) {
@@ -95,6 +98,7 @@ public final class FileLocks {
         if (locks.isEmpty()) files.remove(file);
     }
 
+    @GuardedBy("this")
     private void dropSilentSessions() {
         for (Iterator<Map.Entry<Long, Long>> each = sessions.entrySet().iterator(); each.hasNext(); ) {
             Map.Entry<Long, Long> session = each.next();

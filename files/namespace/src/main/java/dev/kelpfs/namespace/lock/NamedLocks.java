@@ -1,5 +1,6 @@
 package dev.kelpfs.namespace.lock;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.namespace.changelog.ChangeLog;
@@ -37,8 +38,11 @@ public final class NamedLocks {
     private final InstantSource clock;
     private final RandomGenerator random;
     /** Locks granted since the start. Guarded by this, like all fields below. */
+    @GuardedBy("this")
     private final Map<String, Lock> granted = new HashMap<>();
+    @GuardedBy("this")
     private long generation;
+    @GuardedBy("this")
     private int stored;
 
     public NamedLocks(EntryStore store, ChangeLog log, InstantSource clock, RandomGenerator random) throws IOException {
@@ -88,6 +92,7 @@ public final class NamedLocks {
         return grant;
     }
 
+    @GuardedBy("this")
     private void store(List<Lock> grants) throws IOException {
         StoreTransaction change = log.begin();
         long highest = generation;
@@ -133,6 +138,7 @@ public final class NamedLocks {
         remove(name);
     }
 
+    @GuardedBy("this")
     private void remove(String name) throws IOException {
         StoreTransaction change = log.begin();
         change.putValue(key(name), ByteString.EMPTY);
@@ -145,6 +151,7 @@ public final class NamedLocks {
         return find(name).map(Lock::getOwner);
     }
 
+    @GuardedBy("this")
     private Optional<Lock> find(String name) throws IOException {
         Optional<Lock> lock = Optional.ofNullable(granted.get(name));
         if (lock.isEmpty()) {
@@ -155,6 +162,7 @@ public final class NamedLocks {
     }
 
     /** Removes expired locks. */
+    @GuardedBy("this")
     private void sweep(StoreTransaction change) {
         long now = nowNanos();
         granted.values().removeIf(lock -> {

@@ -1,5 +1,6 @@
 package dev.kelpfs.namespace.subscription;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.wire.filer.MetadataSubscriber;
 import dev.kelpfs.wire.filer.SubscribeMetadataRequest;
 import java.util.Collection;
@@ -44,6 +45,7 @@ public final class Subscribers {
     }
 
     /** Guarded by itself. */
+    @GuardedBy("itself")
     private final Map<Key, Place> places = new HashMap<>();
 
     /**

@@ -2,6 +2,7 @@ package dev.kelpfs.namespace.store.external;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
@@ -38,8 +39,10 @@ final class OwnedDatabase implements FilerStore {
     private final String id;
     private final PeriodicTask task;
     /** Guarded by this, as is every write to the database. */
+    @GuardedBy("this")
     private long beats;
     /** When the latest one was written. Guarded by this. */
+    @GuardedBy("this")
     private long beatNanos;
     private volatile boolean isLost;
 
