@@ -86,7 +86,7 @@ public class KelpException extends IOException {
     boolean isOverload() {
         boolean here = httpStatus == TOO_MANY_REQUESTS || httpStatus == UNAVAILABLE;
         return here || Arrays.stream(getSuppressed())
-                .anyMatch(other -> other instanceof KelpException && ((KelpException) other).isOverload());
+                .anyMatch(other -> other instanceof KelpException refusal && refusal.isOverload());
     }
 
     /** Whether the refusal is final: any other server would refuse the request too. */

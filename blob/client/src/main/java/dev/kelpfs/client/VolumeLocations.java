@@ -107,7 +107,7 @@ final class VolumeLocations {
         try {
             VolumeLookup answer = turn.answer;
             // Else another thread was answered meanwhile.
-            if (answer == before) {
+            if (answer == null || answer == before) {
                 List<Location> followed = locationMap.find(volume);
                 answer = lookUp.ask(volume, time);
                 turn.answer = answer;

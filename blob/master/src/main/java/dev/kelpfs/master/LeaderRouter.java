@@ -70,7 +70,8 @@ final class LeaderRouter {
      */
     boolean respondsAsLeader(Exchange exchange) throws Exception {
         LeaderTerm term = lifecycle.current();
-        boolean canAnswer = term != null && (log.holdsLease() || !PATHS_WITH_LEASE.contains(exchange.request().path()));
+        if (term == null) return false;
+        boolean canAnswer = log.holdsLease() || !PATHS_WITH_LEASE.contains(exchange.request().path());
         if (!canAnswer) return false;
         term.http.handle(exchange);
         return true;

@@ -61,7 +61,7 @@ final class IncomingVolumes {
                 })
                 // Prefers the directory that has the volume already, so that it is replaced atomically.
                 .min(Comparator.comparing((DataDirectory directory) -> !directory.volumes().containsKey(name.id()))
-                        .thenComparing(directory -> directory.volumes().size()
+                        .thenComparingInt(directory -> directory.volumes().size()
                                 - directory.effectiveMaxVolumes(sizeLimitBytes, reserving)));
         if (chosen.isEmpty()) {
             return new ReceiveResult.NoRoom("no space left for disk type " + type.readable() + " and " + bytes + " bytes: "

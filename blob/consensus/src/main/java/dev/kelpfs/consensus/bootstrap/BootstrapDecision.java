@@ -127,7 +127,7 @@ public final class BootstrapDecision {
         Optional<MasterStatus> newest = answers.values().stream()
                 .filter(answer -> answer.cluster().isPresent())
                 .max(Comparator.comparing((MasterStatus answer) -> answer.cluster().orElseThrow().leader().isPresent())
-                        .thenComparing(answer -> answer.cluster().orElseThrow().term()));
+                        .thenComparingLong(answer -> answer.cluster().orElseThrow().term()));
         if (newest.isPresent()) return join(self, answers, newest.get().cluster().orElseThrow(), newest.get().referenceVolumeId());
         return new BootstrapRule(self, answers).next();
     }

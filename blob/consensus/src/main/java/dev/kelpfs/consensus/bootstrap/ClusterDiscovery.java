@@ -229,7 +229,7 @@ public final class ClusterDiscovery {
         answers.values().stream()
                 .flatMap(answer -> answer.cluster().stream())
                 .filter(known -> known.leader().isPresent())
-                .max(Comparator.comparing(BootstrapDecision.Known::term))
+                .max(Comparator.comparingLong(BootstrapDecision.Known::term))
                 .ifPresent(newest -> members = newest.members().stream().map(MasterMember::address).toList());
         members.forEach(this::learn);
         return answers;

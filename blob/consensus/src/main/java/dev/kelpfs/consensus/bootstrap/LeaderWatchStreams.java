@@ -80,6 +80,7 @@ public final class LeaderWatchStreams implements AutoCloseable {
     }
 
     /** Waits until there is a change, or until it is time to repeat the view. */
+    @SuppressWarnings("WaitNotInLoop") // A spurious wakeup only repeats the view early.
     private void pause() throws InterruptedException {
         lock.lockInterruptibly();
         try {

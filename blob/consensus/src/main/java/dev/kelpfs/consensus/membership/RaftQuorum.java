@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -75,8 +76,8 @@ final class RaftQuorum implements MasterQuorum {
     private ClusterDiscovery newDiscovery() throws IOException {
         return new ClusterDiscovery(
                 setting.disk(), setting.directory(), identity, setting.address(), setting.peers(), setting.bootstrap(),
-                ReferenceState.read(setting.disk(), setting.directory().getParent()), setting.channels(), setting.threads(),
-                setting.random(), setting.ticker());
+                ReferenceState.read(setting.disk(), Objects.requireNonNull(setting.directory().getParent())), setting.channels(),
+                setting.threads(), setting.random(), setting.ticker());
     }
 
     /**

@@ -19,7 +19,9 @@ import dev.kelpfs.wire.kelp.Introduction;
 import dev.kelpfs.wire.kelp.JoinResponse;
 import io.grpc.BindableService;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -65,10 +67,11 @@ final class StandaloneQuorum implements MasterQuorum {
                     + " as the founder of a cluster, so this master cannot be one of its own; start it with -peers that name both. "
                     + promised.get().revocationInstructions(setting.address()));
         }
+        Path parent = Objects.requireNonNull(setting.directory().getParent());
         LocalLog log = openLog(setting);
         try {
             return new StandaloneQuorum(setting, log,
-                    ClusterBootstrap.found(log, setting.disk(), setting.directory().getParent(), setting.random()));
+                    ClusterBootstrap.found(log, setting.disk(), parent, setting.random()));
         } catch (IOException | RuntimeException failed) {
             log.close();
             throw failed;

@@ -114,7 +114,7 @@ final class LeaderProbe implements AutoCloseable {
                     socket.connect(new InetSocketAddress(address, master.grpcPort()), (int) callLimit.toMillis());
                     return false;
                 } catch (ConnectException refused) {
-                    continue;
+                    // Try the next address.
                 }
             }
             return true;

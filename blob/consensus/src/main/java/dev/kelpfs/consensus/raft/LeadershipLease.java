@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -51,7 +52,7 @@ public final class LeadershipLease<M> {
     List<M> latestFirst(Collection<M> followers) {
         return followers.stream()
                 .filter(responses::containsKey)
-                .sorted(Comparator.comparingLong(follower -> ticker.nanos() - responses.get(follower).sentNanos))
+                .sorted(Comparator.comparingLong(follower -> ticker.nanos() - Objects.requireNonNull(responses.get(follower)).sentNanos))
                 .toList();
     }
 

@@ -4,6 +4,7 @@ import dev.kelpfs.core.Ticker;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
@@ -113,7 +114,7 @@ final class SilenceTolerance implements AutoCloseable {
     }
 
     private void change(UnaryOperator<ElectionDelay> next) {
-        ElectionDelay before = delay.get();
+        ElectionDelay before = Objects.requireNonNull(delay.get());
         ElectionDelay after = delay.updateAndGet(next);
         if (after.addedNanos() > before.addedNanos()) {
             LOG.debug("Elections are delayed by {} ms, because masters are slow", after.at(ticker.nanos()).toMillis());
@@ -133,7 +134,7 @@ final class SilenceTolerance implements AutoCloseable {
         long start = ticker.nanos();
         ticker.sleep(heartbeat);
         paused(ticker.since(start).minus(heartbeat));
-        Duration tolerated = delay.get().at(ticker.nanos());
+        Duration tolerated = Objects.requireNonNull(delay.get()).at(ticker.nanos());
         if (tolerated.isZero()) return;
         repeatHeartbeat(tolerated);
         followers.values().forEach(follower -> excuse(follower, tolerated));

@@ -5,6 +5,7 @@ import dev.kelpfs.disk.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.zip.CRC32C;
 
 /**
@@ -34,7 +35,7 @@ public final class ChecksummedFile {
             file.sync();
         }
         disk.rename(temporary, path);
-        disk.syncDirectory(path.getParent());
+        disk.syncDirectory(Objects.requireNonNull(path.getParent()));
     }
 
     /**

@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
@@ -53,7 +54,7 @@ final class LogFile implements Closeable {
             file.write(header(firstIndex), 0);
             file.sync();
             disk.rename(temporary, path);
-            disk.syncDirectory(path.getParent());
+            disk.syncDirectory(Objects.requireNonNull(path.getParent()));
         } catch (IOException | RuntimeException failed) {
             closeAfter(file, failed);
             throw failed;

@@ -8,7 +8,7 @@ import dev.kelpfs.wire.kelp.MasterSnapshot;
 import dev.kelpfs.wire.kelp.RepairInstructions;
 import dev.kelpfs.wire.kelp.ReserveKeys;
 import dev.kelpfs.wire.kelp.ReserveVolumeIds;
-import java.util.SortedSet;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
@@ -43,7 +43,7 @@ public final class MasterState {
     private long highestVolumeId;
     private final Registry registry = new Registry();
     private final FilerRegistry filers = new FilerRegistry();
-    private final SortedSet<String> mastersTakenOut = new TreeSet<>();
+    private final NavigableSet<String> mastersTakenOut = new TreeSet<>();
     private RepairInstructions repairs = RepairInstructions.getDefaultInstance();
 
     /** Creates an empty state. */

@@ -45,6 +45,7 @@ public final class StripedRandom {
         return (int) (Integer.toUnsignedLong(bits()) * bound >>> Integer.SIZE);
     }
 
+    @SuppressWarnings("ByteBufferBackingArray") // The buffer comes from ByteBuffer.allocate.
     private void refill(ByteBuffer bytes) {
         bytes.clear();
         synchronized (source) {

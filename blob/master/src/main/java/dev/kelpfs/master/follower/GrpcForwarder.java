@@ -51,7 +51,7 @@ public final class GrpcForwarder {
         try {
             return waitQueue.atLeader(leader -> call(leader, method, request, repeatable));
         } catch (LeaderWaitQueue.NoLeaderException nobody) {
-            throw NotLeader.status(nobody.getMessage()).asRuntimeException();
+            throw NotLeader.status(String.valueOf(nobody.getMessage())).asRuntimeException();
         } catch (InterruptedException | RuntimeException known) {
             throw known;
         } catch (Exception other) {

@@ -153,7 +153,7 @@ public final class HttpForwarder implements AutoCloseable {
         } catch (LeaderWaitQueue.NoLeaderException nobody) {
             return unavailable(String.valueOf(nobody.getMessage()));
         } catch (LeaderResponseWaiter.LostException lost) {
-            return Response.error(502, lost.getMessage());
+            return Response.error(502, String.valueOf(lost.getMessage()));
         } catch (IOException cut) {
             return Response.error(502, "the leader did not answer: " + cut.getMessage() + "; whether it did anything is not known");
         }

@@ -59,7 +59,7 @@ public final class LeaderWaitQueue {
     public static final class NotDoneException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        public NotDoneException(String reason, Throwable cause) {
+        public NotDoneException(String reason, @Nullable Throwable cause) {
             super(reason, cause);
         }
     }

@@ -61,7 +61,9 @@ final class GrowthPlan {
     /** The steps without those that take more than half of the room: that is reserved for layouts with waiting clients. */
     private static List<Step> leavingRoom(List<Step> steps, List<CandidateNode> candidates) {
         long free = free(candidates);
-        return steps.stream().filter(step -> LEFT_FREE * step.volumes() * step.constraints().replication().copies() <= free).toList();
+        return steps.stream()
+                .filter(step -> (long) LEFT_FREE * step.volumes() * step.constraints().replication().copies() <= free)
+                .toList();
     }
 
     private static long free(List<CandidateNode> candidates) {

@@ -55,6 +55,7 @@ public final class FailedWriteReports implements AutoCloseable {
         }
     }
 
+    @SuppressWarnings("IdentityBinaryExpression") // The server is pinged twice on purpose.
     private void ping(SuspectNode suspect) {
         try {
             ServerAddress address = VolumeServerCalls.address(suspect.location());

@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -127,7 +128,8 @@ public final class FilerNames {
         try {
             removal.get();
         } catch (ExecutionException failed) {
-            throw new IOException("the change could not be committed: " + failed.getCause().getMessage(), failed);
+            Throwable cause = Objects.requireNonNullElse(failed.getCause(), failed);
+            throw new IOException("the change could not be committed: " + cause.getMessage(), failed);
         } finally {
             synchronized (this) {
                 keys.forEach(removed::remove);

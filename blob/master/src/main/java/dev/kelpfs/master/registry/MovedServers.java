@@ -43,7 +43,8 @@ public final class MovedServers {
         for (RegisteredNode node : down) {
             // It is connected again itself, and the registry is about to hear of that.
             if (holders.containsValue(node.getId())) continue;
-            if (holders.keySet().containsAll(node.getDirectoryIdsList())) forget(node, holders.get(node.getDirectoryIds(0)));
+            String successor = holders.get(node.getDirectoryIds(0));
+            if (successor != null && holders.keySet().containsAll(node.getDirectoryIdsList())) forget(node, successor);
         }
     }
 

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
@@ -96,7 +97,8 @@ public final class NodeRemoval {
         try {
             log.propose(command).get();
         } catch (ExecutionException failed) {
-            throw new IOException("the change could not be committed: " + failed.getCause().getMessage(), failed);
+            Throwable cause = Objects.requireNonNullElse(failed.getCause(), failed);
+            throw new IOException("the change could not be committed: " + cause.getMessage(), failed);
         }
     }
 

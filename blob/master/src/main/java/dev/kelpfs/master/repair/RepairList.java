@@ -164,7 +164,8 @@ final class RepairList {
         waiting.values().stream().limit(SHOWN).forEach(repair -> {
             boolean isPostponed = told.isPostponed(repair.volume(), now) && !first.contains(repair.volume()) && !repair.isShort();
             status.addRepairs(message(repair).setState(isPostponed ? RepairState.REPAIR_POSTPONED : RepairState.REPAIR_WAITING)
-                    .setEpochSeconds(isPostponed ? told.postponed().get(repair.volume()) : 0).setFirst(first.contains(repair.volume())));
+                    .setEpochSeconds(isPostponed ? told.postponed().getOrDefault(repair.volume(), 0L) : 0)
+                    .setFirst(first.contains(repair.volume())));
         });
         return status.addAllRepairs(ended).build();
     }

@@ -10,6 +10,7 @@ import dev.kelpfs.repair.ec.VolumeShards;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -65,7 +66,8 @@ record ShardTask(Kind kind, VolumeId volume, ShardRatio ratio, String reason) {
                 others.add(of(Kind.REMOVE_SURPLUS, volume, "has shards twice, or of an earlier encoding"));
             }
         }
-        rebuilds.sort(Comparator.comparingInt(task -> -Integer.bitCount(cluster.coded().get(task.volume).missing())));
+        rebuilds.sort(Comparator.comparingInt(
+                task -> -Integer.bitCount(Objects.requireNonNull(cluster.coded().get(task.volume)).missing())));
         List<ShardTask> tasks = new ArrayList<>(rebuilds);
         tasks.addAll(others);
         policy.ifPresent(selection -> cluster.plain().forEach((id, copies) -> {

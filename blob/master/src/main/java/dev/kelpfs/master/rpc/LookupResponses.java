@@ -37,7 +37,6 @@ record LookupResponses(BiFunction<VolumeId, String, Found> locations, TokenKey w
                 volumes.add(VolumeId.parse(volumeOf(requested)));
             } catch (IllegalArgumentException notANumber) {
                 // Invalid ids get a response of their own, as unknown ones.
-                continue;
             }
         }
         return volumes;

@@ -37,6 +37,7 @@ final class PendingVolumes {
     }
 
     /** Passes on all volumes and drops those that have nothing pending. @param hasPending may be called twice for a volume */
+    @SuppressWarnings("ModifyCollectionInEnhancedForLoop") // The set is concurrent.
     void visit(Predicate<VolumeId> hasPending) {
         for (VolumeId volume : volumes) {
             if (hasPending.test(volume)) continue;

@@ -11,6 +11,7 @@ import dev.kelpfs.wire.master.VolumeInformationMessage;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -25,7 +26,7 @@ import java.util.Set;
 public record EncodingPlan(ServerAddress source, List<Move> moves, VolumeShards result, FaultTolerance before, FaultTolerance after) {
     /** @param id a volume with copies in this cluster */
     public static EncodingPlan of(EcCluster cluster, VolumeId id, ShardRatio ratio) {
-        List<PlainCopy> copies = cluster.plain().get(id);
+        List<PlainCopy> copies = Objects.requireNonNull(cluster.plain().get(id));
         List<EcServer> holders = cluster.servers().stream()
                 .filter(server -> copies.stream().anyMatch(copy -> copy.server().equals(server.address()))).toList();
         ServerAddress source = holders.stream().max(Comparator.comparingLong(EcServer::freeShards)).orElseThrow().address();

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -116,7 +117,7 @@ public final class ShardBalance {
             for (EcServer to : byUsage) {
                 if (to.freeShards() < 1 || to.with(1).usage() > from.with(-1).usage()) break;
                 for (Steps plan : steps.values()) {
-                    Optional<Move> move = move(after.get(plan.volume), from, to);
+                    Optional<Move> move = move(Objects.requireNonNull(after.get(plan.volume)), from, to);
                     if (move.isEmpty()) continue;
                     add(plan, move.get());
                     return true;

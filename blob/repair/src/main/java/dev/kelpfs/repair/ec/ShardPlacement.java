@@ -80,7 +80,7 @@ public final class ShardPlacement {
             return Comparator.<EcServer, Boolean>comparing(server -> share(server) >= volume.ratio().parity())
                     .thenComparing(server -> byDataCenter.getOrDefault(server.dataCenter(), 0))
                     .thenComparing(server -> byRack.getOrDefault(server.rackName(), 0))
-                    .thenComparing(this::share)
+                    .thenComparingInt(this::share)
                     .thenComparing(server -> share(server) >= Integer.bitCount(volume.on(server.address())))
                     .thenComparing(EcServer::freeShards, Comparator.reverseOrder())
                     .thenComparing(EcServer::toString);

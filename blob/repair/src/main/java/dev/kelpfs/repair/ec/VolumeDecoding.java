@@ -8,6 +8,7 @@ import dev.kelpfs.repair.step.StepFailedException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Converts an erasure-coded volume back into a normal one. */
 public final class VolumeDecoding {
@@ -54,8 +55,8 @@ public final class VolumeDecoding {
                 check.requireAllInReplica(id, volume.collection(), plain.getFirst().server(), holder);
             }
         }
-        ServerAddress where = context.await("the decoded volume " + id, now -> now.plain().containsKey(id))
-                .plain().get(id).getFirst().server();
+        EcCluster withDecoded = context.await("the decoded volume " + id, now -> now.plain().containsKey(id));
+        ServerAddress where = Objects.requireNonNull(withDecoded.plain().get(id)).getFirst().server();
         context.requireLock();
         for (ServerAddress holder : volume.shards().keySet()) calls.unmountShards(holder, EcCalls.ANY_SHARD);
         // From now on, deletions go to the new volume, not to the shards.

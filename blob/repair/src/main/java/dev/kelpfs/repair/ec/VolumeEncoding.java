@@ -122,6 +122,7 @@ public final class VolumeEncoding {
     private void verifyShards(ServerAddress source) throws StepFailedException {
         long files = new VolumeDigests(context.channels(), context.random()).of(id, source).files();
         VolumeShards volume = context.master().cluster().coded().get(id);
+        if (volume == null) throw new StepFailedException("the master no longer lists the shards of volume " + id);
         // Prefers a server that had no plain copy: it has only copied files, so this checks the copied index too.
         ServerAddress reader = volume.shards().keySet().stream()
                 .filter(server -> copies.stream().noneMatch(copy -> copy.server().equals(server))).findFirst().orElse(source);

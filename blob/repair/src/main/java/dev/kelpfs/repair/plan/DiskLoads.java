@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 
 /** How full the disks of one type are after the planned moves. Not safe for use by several threads. */
 final class DiskLoads {
@@ -29,11 +30,11 @@ final class DiskLoads {
     }
 
     boolean hasRoom(StorageServer server) {
-        return used.get(server.id()) < server.slots(type).most();
+        return Objects.requireNonNull(used.get(server.id())) < server.slots(type).most();
     }
 
     /** Fraction of used slots, if {@code more} volumes were added. */
     double share(StorageServer server, int more) {
-        return (double) (used.get(server.id()) + more) / server.slots(type).most();
+        return (double) (Objects.requireNonNull(used.get(server.id())) + more) / server.slots(type).most();
     }
 }

@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -105,7 +106,7 @@ public final class MovePlanner {
         cluster.servers().stream().filter(server -> copies.containsKey(server.id()) && server.slots(type).most() > 0).forEach(sources::add);
         while (!sources.isEmpty()) {
             StorageServer source = sources.pollFirst();
-            Optional<VolumeStep.Move> step = next(source, disks, copies.get(source.id()));
+            Optional<VolumeStep.Move> step = next(source, disks, Objects.requireNonNull(copies.get(source.id())));
             if (step.isEmpty()) continue;
             StorageServer target = step.get().target();
             boolean gives = sources.remove(target);

@@ -79,7 +79,7 @@ public final class RepairPlanner {
                         .thenComparing(Comparator.comparingLong(VolumeReplica::modifiedEpochSeconds).reversed())
                         .thenComparing(Comparator.comparingLong(VolumeReplica::liveFiles).reversed())
                         // If equal, those on the fullest servers are removed.
-                        .thenComparing(replica -> -free(replica.server(), replica.diskType()))
+                        .thenComparingLong(replica -> -free(replica.server(), replica.diskType()))
                         .thenComparing(replica -> replica.server().id()))
                 .limit(MAX_COPIES)
                 .toList();

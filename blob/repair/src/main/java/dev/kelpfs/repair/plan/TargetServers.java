@@ -39,7 +39,7 @@ final class TargetServers {
         NavigableSet<StorageServer> rack = racks.get(rack(server));
         boolean isKnown = rack != null && rack.remove(server);
         change.run();
-        if (isKnown) rack.add(server);
+        if (rack != null && isKnown) rack.add(server);
     }
 
     /** The best server of all. */

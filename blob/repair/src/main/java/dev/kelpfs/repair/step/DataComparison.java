@@ -42,7 +42,8 @@ record DataComparison(VolumeServers servers, VolumeDigests digests, VolumeId vol
             Map<Long, File> files = files(first, group);
             files(second, group).forEach((key, there) -> {
                 File here = files.get(key);
-                boolean differs = here != null && IndexEntry.bodyBytes(here.entry) == IndexEntry.bodyBytes(there.entry)
+                if (here == null) return;
+                boolean differs = IndexEntry.bodyBytes(here.entry) == IndexEntry.bodyBytes(there.entry)
                         // Old records hold the checksum in another form.
                         && !NeedleChecksum.matches(here.checksum, there.checksum) && !NeedleChecksum.matches(there.checksum, here.checksum);
                 if (differs) found.add(new Row(key, here.entry, there.entry));

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
@@ -93,7 +94,8 @@ final class EcEncoder {
         List<ShardWriter> writers = new ArrayList<>();
         try {
             for (int number = 0; number < ratio.total(); number++) {
-                writers.add(new ShardWriter(disk, shards.get(number).shard(number), layout.shardBytes(), ShardChecksums.BLOCK_BYTES));
+                EcFiles place = Objects.requireNonNull(shards.get(number));
+                writers.add(new ShardWriter(disk, place.shard(number), layout.shardBytes(), ShardChecksums.BLOCK_BYTES));
             }
             byte[][] data = new byte[ratio.data()][WINDOW_BYTES];
             byte[][] parity = new byte[ratio.parity()][WINDOW_BYTES];

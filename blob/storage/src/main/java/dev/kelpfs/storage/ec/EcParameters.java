@@ -40,8 +40,8 @@ public record EcParameters(
         RecordVersion records = RecordVersion.of(version)
                 .orElseThrow(() -> new IOException(file + " says record version " + version + ", which is unknown"));
         CodingInfo coding = info.coding();
-        boolean said = coding != null && ShardRatio.isPossible(coding.dataShards(), coding.parityShards());
-        ShardRatio ratio = said ? new ShardRatio(coding.dataShards(), coding.parityShards()) : ShardRatio.DEFAULT;
+        ShardRatio ratio = coding != null && ShardRatio.isPossible(coding.dataShards(), coding.parityShards())
+                ? new ShardRatio(coding.dataShards(), coding.parityShards()) : ShardRatio.DEFAULT;
         return new EcParameters(ratio, records, info.datFileBytes(),
                 coding == null ? 0 : coding.encodeEpochNanos(), info.expireAtEpochSeconds());
     }

@@ -82,6 +82,7 @@ final class SlotStore implements AutoCloseable {
         return (blockCount - 1 << BLOCK_BITS) + nextInBlock++;
     }
 
+    @SuppressWarnings("MustBeClosedChecker") // The store owns the arena and closes it.
     private SegmentAllocator memory(long chunksThen) {
         if (allocator != null) return allocator;
         if (chunksThen <= SMALL_CHUNKS) return Arena.ofAuto();

@@ -101,7 +101,7 @@ final class RecordWalk {
                 visitor.record(found);
                 lastEpochNanos = Math.max(lastEpochNanos, found.appendEpochNanos());
                 at = found.end(version);
-            } else {
+            } else if (damagedRecord != null) {
                 visitor.damaged(damagedRecord);
                 at = damagedRecord.end(version);
             }

@@ -73,7 +73,7 @@ final class GroupSync {
                 enoughWaiting.signal();
             }
             while (durable < ticket && failure == null) changed.awaitUninterruptibly();
-            if (durable < ticket) throw new IOException("sync failed: " + failure.getMessage(), failure);
+            if (durable < ticket && failure != null) throw new IOException("sync failed: " + failure.getMessage(), failure);
         } finally {
             lock.unlock();
         }
@@ -124,6 +124,7 @@ final class GroupSync {
     }
 
     /** Waits for another append; returns the time that is left. */
+    @SuppressWarnings("WaitNotInLoop") // The caller loops.
     private long awaitAppend(long nanos) {
         try {
             return enoughWaiting.awaitNanos(nanos);

@@ -10,6 +10,7 @@ import io.grpc.StatusException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Objects;
 
 /**
  * Whether this server is in maintenance, in which it refuses gRPC calls that change its volumes; reads and writes over
@@ -38,7 +39,9 @@ public final class MaintenanceState {
         if (!disk.exists(path)) return new MaintenanceState(disk, path, VolumeServerState.getDefaultInstance());
         try (DiskFile file = disk.open(path, Open.READ)) {
             ByteBuffer content = ByteBuffer.allocate((int) Math.min(file.size(), 1 << 10));
-            while (content.hasRemaining() && file.read(content, content.position()) >= 0) continue;
+            while (content.hasRemaining()) {
+                if (file.read(content, content.position()) < 0) break;
+            }
             return new MaintenanceState(disk, path, VolumeServerState.parseFrom(content.flip()));
         } catch (IOException unreadable) {
             throw new IOException(path + " cannot be understood (" + unreadable.getMessage() + "); remove it to end a maintenance",
@@ -69,7 +72,7 @@ public final class MaintenanceState {
             file.sync();
         }
         disk.rename(staged, path);
-        disk.syncDirectory(path.getParent());
+        disk.syncDirectory(Objects.requireNonNull(path.getParent()));
         state = next;
         return next;
     }

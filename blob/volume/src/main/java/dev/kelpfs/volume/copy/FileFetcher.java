@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Iterator;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -113,7 +114,7 @@ public final class FileFetcher {
                     WrittenFileCheck check = new WrittenFileCheck(file, transfer.cancelled)) {
                 long bytes = write(first, pieces, file, check, transfer);
                 String found = check.finish(bytes);
-                Optional<String> expected = FileChecksum.in(trailers.get());
+                Optional<String> expected = FileChecksum.in(Objects.requireNonNull(trailers.get()));
                 if (expected.isPresent() && !found.equals(expected.get())) {
                     throw new IOException("the copy of " + target.getFileName() + " from " + source + " has checksum " + found
                             + ", sent was " + expected.get() + "; check the disk and the memory of both servers");

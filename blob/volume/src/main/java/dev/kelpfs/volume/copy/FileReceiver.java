@@ -16,6 +16,7 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -137,7 +138,7 @@ final class FileReceiver implements StreamObserver<ReceiveFileRequest> {
             complete.sync();
             complete.close();
             disk.rename(staged(name), name);
-            disk.syncDirectory(name.toAbsolutePath().getParent());
+            disk.syncDirectory(Objects.requireNonNull(name.toAbsolutePath().getParent()));
         } catch (IOException failed) {
             problem = String.valueOf(failed.getMessage());
             abort();

@@ -44,8 +44,10 @@ record TailReceiver(RpcChannels channels) {
             while (!cancelled.getAsBoolean() && pieces.hasNext()) {
                 VolumeTailSenderResponse piece = pieces.next();
                 if (piece.getNeedleHeader().isEmpty()) continue;
-                record = (record.isEmpty() ? piece.getNeedleHeader() : record).concat(piece.getNeedleBody());
-                if (record.size() > MAX_RECORD_BYTES) throw new IOException(source + " sends a record without end");
+                ByteString start = record.isEmpty() ? piece.getNeedleHeader() : record;
+                long bytes = (long) start.size() + piece.getNeedleBody().size();
+                if (bytes > MAX_RECORD_BYTES) throw new IOException(source + " sends a record without end");
+                record = start.concat(piece.getNeedleBody());
                 if (!piece.getIsLastChunk()) continue;
                 RecordVersion version = version(piece.getVersion(), volume);
                 new CopiedRecord(record.asReadOnlyByteBuffer(), version, RECEIVED).applyTo(volume);

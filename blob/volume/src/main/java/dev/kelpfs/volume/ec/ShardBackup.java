@@ -125,8 +125,8 @@ public final class ShardBackup implements AutoCloseable {
     }
 
     private static ShardRatio ratio(@Nullable CodingInfo coding) {
-        boolean isKnown = coding != null && ShardRatio.isPossible(coding.dataShards(), coding.parityShards());
-        return isKnown ? new ShardRatio(coding.dataShards(), coding.parityShards()) : ShardRatio.DEFAULT;
+        return coding != null && ShardRatio.isPossible(coding.dataShards(), coding.parityShards())
+                ? new ShardRatio(coding.dataShards(), coding.parityShards()) : ShardRatio.DEFAULT;
     }
 
     private void receiveShards(VolumeName name, Map<ServerAddress, Integer> shards, ShardRatio ratio) throws IOException {

@@ -10,6 +10,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 
 /**
@@ -82,7 +83,7 @@ final class RecordReads {
             needle.close();
             if (parsed == null) record.release();
         }
-        if (parsed == null) then.failed(damage);
+        if (parsed == null) then.failed(Objects.requireNonNull(damage));
         else then.read(parsed.metadata(), record.slice(parsed.dataAt(), parsed.dataBytes()));
     }
 

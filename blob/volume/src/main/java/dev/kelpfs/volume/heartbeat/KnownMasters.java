@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -86,7 +87,7 @@ public final class KnownMasters {
                 content.sync();
             }
             disk.rename(temporary, file);
-            disk.syncDirectory(file.getParent());
+            disk.syncDirectory(Objects.requireNonNull(file.getParent()));
         } catch (IOException failed) {
             LOG.warn("The list of masters could not be written to {}: {}", file, failed.getMessage());
         }

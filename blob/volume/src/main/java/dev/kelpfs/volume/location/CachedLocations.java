@@ -117,7 +117,7 @@ public final class CachedLocations implements ReplicaLocator {
         CacheEntry last = cache.getIfPresent(volume);
         boolean usable = last != null && last.answer instanceof LocationResult.At && ticker.since(last.sinceNanos).compareTo(MAX_AGE) < 0;
         LOG.warn("volume {} could not be looked up: {}{}", volume, reason, usable ? "; using the old locations" : "");
-        if (!usable) return answer;
+        if (last == null || !usable) return answer;
         cache.put(volume, new CacheEntry(last.answer, now, last.sinceNanos));
         return last.answer;
     }

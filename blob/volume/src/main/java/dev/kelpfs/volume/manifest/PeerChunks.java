@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -112,7 +113,7 @@ public final class PeerChunks implements AutoCloseable {
         Iterator<FileId> next = chunks.iterator();
         Runnable deleter = () -> {
             try {
-                while (failure.get().isEmpty()) {
+                while (Objects.requireNonNull(failure.get()).isEmpty()) {
                     FileId chunk;
                     synchronized (next) {
                         if (!next.hasNext()) return;
@@ -129,7 +130,7 @@ public final class PeerChunks implements AutoCloseable {
             deleters.add(Thread.ofVirtual().name("kelp-chunk-delete-" + i).start(deleter));
         }
         for (Thread running : deleters) running.join();
-        return failure.get();
+        return Objects.requireNonNull(failure.get());
     }
 
     private Optional<String> delete(FileId chunk, ManifestPath path) throws InterruptedException {

@@ -77,7 +77,7 @@ public final class BackgroundScrub implements AutoCloseable {
         // In another order after each start, so that frequent restarts do not leave some out for ever.
         Collections.shuffle(volumes, random);
         return volumes.stream().min(Comparator.comparing((Volume volume) -> scrubbedNanos.containsKey(volume.id()))
-                .thenComparing(volume -> -ticker.since(scrubbedNanos.getOrDefault(volume.id(), ticker.nanos())).toNanos()));
+                .thenComparingLong(volume -> -ticker.since(scrubbedNanos.getOrDefault(volume.id(), ticker.nanos())).toNanos()));
     }
 
     private void scrub(Volume volume) {
