@@ -1,5 +1,6 @@
 package dev.kelpfs.client;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.rpc.GrpcStatusText;
 import dev.kelpfs.wire.master.AssignRequest;
 import dev.kelpfs.wire.master.AssignResponse;
@@ -32,6 +33,7 @@ final class AssignStream implements AutoCloseable {
 
     private final Supplier<SeaweedStub> stubs;
     /** Guarded by this. */
+    @GuardedBy("this")
     private @Nullable Session session;
 
     /** @param stubs makes one for each stream */
@@ -86,8 +88,11 @@ final class AssignStream implements AutoCloseable {
     private static final class Session implements ClientResponseObserver<AssignRequest, AssignResponse> {
         private final AssignStream owner;
         // All guarded by this.
+        @GuardedBy("this")
         private final Deque<CompletableFuture<AssignResponse>> waiting = new ArrayDeque<>();
+        @GuardedBy("this")
         private @Nullable ClientCallStreamObserver<AssignRequest> call;
+        @GuardedBy("this")
         private boolean sessionEnded;
 
         private Session(AssignStream owner) {

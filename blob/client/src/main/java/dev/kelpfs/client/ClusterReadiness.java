@@ -1,5 +1,6 @@
 package dev.kelpfs.client;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.rpc.RpcChannels;
@@ -30,9 +31,13 @@ public final class ClusterReadiness implements Supplier<Optional<String>> {
     private final RpcChannels channels;
     private final Ticker ticker;
     /** Guarded by this, as all below. */
+    @GuardedBy("this")
     private List<ServerAddress> volumeServers = List.of();
+    @GuardedBy("this")
     private Optional<String> problem = Optional.empty();
+    @GuardedBy("this")
     private long checkedNanos;
+    @GuardedBy("this")
     private boolean isChecked;
 
     /** @param masters a client that gives up soon ({@link ClientOptions#askingOnce}) */
@@ -53,6 +58,7 @@ public final class ClusterReadiness implements Supplier<Optional<String>> {
         return problem;
     }
 
+    @GuardedBy("this")
     private Optional<String> check() {
         try {
             volumeServers = masters.ask("list of volume servers", master -> master.volumeList(VolumeListRequest.getDefaultInstance()))

@@ -1,5 +1,6 @@
 package dev.kelpfs.client;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.rpc.RpcChannels;
@@ -35,6 +36,7 @@ final class FailedWriteReporter {
     /** Addresses of masters that do not know the call. */
     private final Set<String> unsupportedMasters = ConcurrentHashMap.newKeySet();
     /** Time of the last report of each server, kept while it must not be reported again. Guarded by itself. */
+    @GuardedBy("reported")
     private final Map<String, Long> reported = new HashMap<>();
 
     /** @param master supplies the master to report to: the leader, or a follower that forwards the report */

@@ -1,5 +1,6 @@
 package dev.kelpfs.client;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpResponse.BodySubscriber;
@@ -32,8 +33,10 @@ final class ReadTimeoutInputStream extends InputStream implements BodySubscriber
     private boolean ended;
 
     /** Guarded by this. */
+    @GuardedBy("this")
     private Flow.@Nullable Subscription subscription;
     /** Guarded by this. */
+    @GuardedBy("this")
     private boolean closed;
     /** Written before the end marker is queued. */
     private volatile @Nullable Throwable failure;

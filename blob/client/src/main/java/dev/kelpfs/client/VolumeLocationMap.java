@@ -1,5 +1,6 @@
 package dev.kelpfs.client;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.wire.master.VolumeLocation;
 import java.util.ArrayList;
@@ -23,7 +24,9 @@ final class VolumeLocationMap {
 
     private final int mostVolumes;
     // All guarded by this.
+    @GuardedBy("this")
     private final Map<Integer, Entry> normal = new HashMap<>();
+    @GuardedBy("this")
     private final Map<Integer, Entry> erasureCoded = new HashMap<>();
     private long generation;
 
@@ -77,6 +80,7 @@ final class VolumeLocationMap {
         return normal.size() + erasureCoded.size();
     }
 
+    @GuardedBy("this")
     private void change(Map<Integer, Entry> map, Location server, List<Integer> come, List<Integer> gone) {
         for (int volume : come) add(map, volume, server);
         for (int volume : gone) {
@@ -84,6 +88,7 @@ final class VolumeLocationMap {
         }
     }
 
+    @GuardedBy("this")
     private void add(Map<Integer, Entry> map, int volume, Location server) {
         Entry before = map.get(volume);
         if (before == null && size() >= mostVolumes) return;

@@ -1,5 +1,6 @@
 package dev.kelpfs.master;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.consensus.state.Leadership;
 import dev.kelpfs.consensus.state.StateLog;
 import dev.kelpfs.core.Ticker;
@@ -29,8 +30,10 @@ final class LeaderLifecycle implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed;
     /** Guarded by {@link #lock}. */
+    @GuardedBy("lock")
     private boolean leadershipChanged = true;
     /** Guarded by {@link #lock}; true once the worker has checked the leadership at least once. */
+    @GuardedBy("lock")
     private boolean checkedOnce;
     /** Used by the worker thread only. */
     private long currentTermNumber;

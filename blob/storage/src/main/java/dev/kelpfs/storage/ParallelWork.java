@@ -1,5 +1,6 @@
 package dev.kelpfs.storage;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.function.Consumer;
@@ -13,8 +14,11 @@ final class ParallelWork<T> {
     private final Consumer<T> work;
 
     /** Guarded by this, like all fields below. */
+    @GuardedBy("this")
     private final Iterator<T> remaining;
+    @GuardedBy("this")
     private int running;
+    @GuardedBy("this")
     private @Nullable Throwable failure;
 
     ParallelWork(Collection<T> items, Consumer<T> work) {

@@ -1,5 +1,6 @@
 package dev.kelpfs.consensus.bootstrap;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.consensus.bootstrap.BootstrapDecision.MasterStatus;
 import dev.kelpfs.consensus.bootstrap.BootstrapDecision.Step;
 import dev.kelpfs.core.ServerAddress;
@@ -32,8 +33,10 @@ final class BootstrapVote {
     private volatile StoredIdentity identity;
     private volatile MasterStatus status;
     /** Guarded by the lock: the latest responses of the other masters. */
+    @GuardedBy("lock")
     private Collection<MasterStatus> latestResponses = List.of();
     /** Guarded by the lock: true if this master belongs to a cluster or is about to. It endorses nobody then. */
+    @GuardedBy("lock")
     private boolean hasCluster;
 
     /** @param status the status of the master; an endorsement is read from the directory */
@@ -105,6 +108,7 @@ final class BootstrapVote {
         }
     }
 
+    @GuardedBy("lock")
     private void execute(Step step) throws IOException {
         if (hasCluster) return;
         switch (step) {
@@ -132,6 +136,7 @@ final class BootstrapVote {
         status = status.with(Optional.of(given));
     }
 
+    @GuardedBy("lock")
     private void join(StoredIdentity.Cluster cluster) throws IOException {
         hasCluster = true;
         StoredIdentity member = new StoredIdentity(identity.incarnation(), Optional.of(cluster));

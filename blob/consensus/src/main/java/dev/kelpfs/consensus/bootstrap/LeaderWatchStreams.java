@@ -1,5 +1,6 @@
 package dev.kelpfs.consensus.bootstrap;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.wire.kelp.LeaderView;
 import io.grpc.Status;
@@ -30,6 +31,7 @@ public final class LeaderWatchStreams implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition wake;
     /** Guarded by {@link #lock}. */
+    @GuardedBy("lock")
     private boolean changed;
 
     /** @param view supplies the current leader and members */

@@ -1,5 +1,6 @@
 package dev.kelpfs.consensus.membership;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.consensus.state.ApplyResult;
 import dev.kelpfs.consensus.state.Leadership;
 import dev.kelpfs.consensus.state.MasterState;
@@ -24,8 +25,10 @@ public final class PendingLog implements StateLog {
     private static final Leadership NO_LEADER = new Leadership.Following(0, Optional.empty());
 
     /** Guarded by its own monitor; read while there is no log yet. */
+    @GuardedBy("empty")
     private final MasterState empty = new MasterState();
     /** Guarded by this. */
+    @GuardedBy("this")
     private final List<Consumer<Leadership>> listeners = new ArrayList<>();
     /** Written under the guard of this. */
     private volatile @Nullable StateLog delegate;

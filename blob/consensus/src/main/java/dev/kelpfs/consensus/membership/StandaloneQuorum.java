@@ -1,5 +1,6 @@
 package dev.kelpfs.consensus.membership;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.consensus.bootstrap.AutomaticAdmission;
 import dev.kelpfs.consensus.bootstrap.BootstrapDecision;
 import dev.kelpfs.consensus.bootstrap.Endorsement;
@@ -42,6 +43,7 @@ final class StandaloneQuorum implements MasterQuorum {
     private final boolean tailWasCut;
     private final AtomicBoolean started = new AtomicBoolean();
     /** Guarded by this. */
+    @GuardedBy("this")
     private LocalLog localLog;
     /** Set once, under the guard of this; null until another master was added. */
     private volatile @Nullable RaftQuorum raftQuorum;

@@ -1,5 +1,6 @@
 package dev.kelpfs.consensus.raft;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.rpc.RpcChannels;
 import io.grpc.ConnectivityState;
@@ -26,6 +27,7 @@ final class LeaderProbe implements AutoCloseable {
     private final Duration callLimit;
     private final Consumer<Followed> onProcessGone;
     /** Guarded by this. */
+    @GuardedBy("this")
     private @Nullable Followed watched;
 
     /** A leader and its term. */

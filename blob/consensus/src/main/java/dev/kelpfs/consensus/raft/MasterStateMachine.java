@@ -1,5 +1,6 @@
 package dev.kelpfs.consensus.raft;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.kelpfs.consensus.state.ApplyResult;
 import dev.kelpfs.consensus.state.MasterState;
@@ -53,6 +54,7 @@ final class MasterStateMachine extends BaseStateMachine {
 
     private final ReentrantLock guard = new ReentrantLock();
     /** Guarded by {@link #guard}. */
+    @GuardedBy("guard")
     private MasterState state = new MasterState();
     /**
      * Kept here, because the library asks for it with every message, and its own storage lists the directory each time as long

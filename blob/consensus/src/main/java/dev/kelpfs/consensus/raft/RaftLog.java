@@ -1,5 +1,6 @@
 package dev.kelpfs.consensus.raft;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.consensus.state.ApplyResult;
 import dev.kelpfs.consensus.state.Leadership;
 import dev.kelpfs.consensus.state.MasterState;
@@ -84,14 +85,17 @@ public final class RaftLog implements StateLog {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition mayHaveChanged = lock.newCondition();
     /** Guarded by {@link #lock}. */
+    @GuardedBy("lock")
     private boolean changed;
     /** Guarded by itself; called by the watching thread, and once by the thread that adds a listener. */
+    @GuardedBy("listeners")
     private final List<Consumer<Leadership>> listeners = new ArrayList<>();
     /** The last leader whose process has ended. The library names it until the next election. */
     private volatile @Nullable Lost lost;
     /** Why nothing can be committed any more; empty if there is no problem. */
     private volatile String failure = "";
     /** The term of the last leader that was known; 0 before the first one. Guarded by {@link #listeners}. */
+    @GuardedBy("listeners")
     private long leaderTerm;
     /** The leadership that listeners know. Written under the guard of {@link #listeners}. */
     private volatile Leadership leadership = new Leadership.Following(0, Optional.empty());
@@ -326,6 +330,7 @@ public final class RaftLog implements StateLog {
     }
 
     /** A leader that was replaced although its process has not ended was slow, or its machine is lost. */
+    @GuardedBy("listeners")
     private void noteLeader(Leadership now) {
         boolean isKnown = now instanceof Leadership.Leading || now instanceof Leadership.Following(_, var leader) && leader.isPresent();
         if (!isKnown || now.term() == leaderTerm) return;

@@ -1,5 +1,6 @@
 package dev.kelpfs.master.assign;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.nio.ByteBuffer;
 import java.util.random.RandomGenerator;
 
@@ -13,6 +14,7 @@ public final class StripedRandom {
 
     private static final class Stripe {
         /** Guarded by the stripe. */
+        @GuardedBy("this")
         final ByteBuffer bytes = ByteBuffer.allocate(STRIPE_BYTES).limit(0);
     }
 

@@ -1,5 +1,6 @@
 package dev.kelpfs.master.follower;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.json.JsonText;
 import dev.kelpfs.core.tls.PeerHttpSettings;
@@ -64,6 +65,7 @@ public final class HttpForwarder implements AutoCloseable {
     private final ExecutorService threads;
     private final PeerHttpSettings outgoing;
     /** Created on first use, because a master that always leads needs none. Guarded by this. */
+    @GuardedBy("this")
     private @Nullable HttpClient client;
 
     /**

@@ -1,5 +1,6 @@
 package dev.kelpfs.master.growth;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.master.placement.CandidateNode;
 import dev.kelpfs.master.topology.LayoutCapacity;
@@ -60,6 +61,7 @@ public final class ProactiveGrowth implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition checkSignal;
     /** True if a check is due before the pause is over. Guarded by the lock. */
+    @GuardedBy("lock")
     private boolean checkRequested;
     /** Duration of the last check of all layouts. Used only by the worker. */
     private long checkNanos;

@@ -1,5 +1,6 @@
 package dev.kelpfs.master.growth;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.Ticker;
 import java.time.Duration;
 import java.util.HashMap;
@@ -21,6 +22,7 @@ final class ServerBackoff {
 
     private final Ticker ticker;
     /** Guarded by this. */
+    @GuardedBy("this")
     private final Map<String, Failure> failures = new HashMap<>();
 
     ServerBackoff(Ticker ticker) {

@@ -1,5 +1,6 @@
 package dev.kelpfs.master.growth;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.consensus.state.NotCommittedException;
 import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.Ticker;
@@ -56,9 +57,11 @@ public final class VolumeGrower {
     private final Map<LayoutKey, Long> lastFailures = new ConcurrentHashMap<>();
 
     /** Growths that have not ended. Guarded by itself. */
+    @GuardedBy("running")
     private final List<Growth> running = new ArrayList<>();
 
     /** Collections that are being deleted, once for each deletion. Guarded by {@link #running}. */
+    @GuardedBy("running")
     private final List<String> beingDeleted = new ArrayList<>();
 
     /**

@@ -1,5 +1,6 @@
 package dev.kelpfs.master.heartbeat;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.master.topology.HeartbeatOutcome;
 import dev.kelpfs.master.topology.HeartbeatSession;
@@ -19,7 +20,9 @@ final class HeartbeatStreamHandler implements StreamObserver<Heartbeat> {
     private final HeartbeatStreams streams;
     private final HeartbeatSession session = new HeartbeatSession(this::end, KelpPeerHeader.isCalling());
     /** Guarded by this, and so is {@link #closed}: different threads send responses and end the stream. */
+    @GuardedBy("this")
     private final StreamObserver<HeartbeatResponse> answers;
+    @GuardedBy("this")
     private boolean closed;
     /** Used by the thread that handles heartbeats only. */
     private String name = "a server without a first beat";

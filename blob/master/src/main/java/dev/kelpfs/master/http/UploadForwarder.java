@@ -1,5 +1,6 @@
 package dev.kelpfs.master.http;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.tls.PeerHttpSettings;
 import dev.kelpfs.http.BodyReader;
 import dev.kelpfs.http.RequestBodyException;
@@ -39,6 +40,7 @@ public final class UploadForwarder implements AutoCloseable {
     private final RandomGenerator random;
     private final PeerHttpSettings outgoing;
     /** Created on first use, because most masters never receive an upload. Guarded by this. */
+    @GuardedBy("this")
     private @Nullable HttpClient client;
 
     /**

@@ -1,5 +1,6 @@
 package dev.kelpfs.master.ids;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.consensus.state.ApplyResult;
 import dev.kelpfs.consensus.state.MasterState;
 import dev.kelpfs.consensus.state.StateCommands;
@@ -40,9 +41,13 @@ public final class FileKeys {
     private volatile long highWaterMark;
 
     // Guarded by lock.
+    @GuardedBy("lock")
     private Numbering.@Nullable Block nextBlock;
+    @GuardedBy("lock")
     private boolean fetching;
+    @GuardedBy("lock")
     private boolean problemLogged;
+    @GuardedBy("lock")
     private long generation;
 
     /**

@@ -1,5 +1,6 @@
 package dev.kelpfs.master.ids;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.consensus.state.ApplyResult;
 import dev.kelpfs.consensus.state.MasterState;
 import dev.kelpfs.consensus.state.StateLog;
@@ -25,6 +26,7 @@ final class HighWaterMarkAdvance {
     private final LongFunction<MasterCommand> command;
     private final ReentrantLock lock = new ReentrantLock();
     /** Guarded by {@link #lock}. */
+    @GuardedBy("lock")
     private CompletableFuture<ApplyResult> last = CompletableFuture.completedFuture(new ApplyResult.RegistryChanged());
 
     /**

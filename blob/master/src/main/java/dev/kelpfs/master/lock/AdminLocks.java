@@ -1,5 +1,6 @@
 package dev.kelpfs.master.lock;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.Ticker;
 import java.time.Duration;
@@ -68,6 +69,7 @@ public final class AdminLocks {
     private final RandomGenerator random;
     private final LongSupplier term;
     /** Guarded by this. */
+    @GuardedBy("this")
     private final Map<String, Lease> leases = new HashMap<>();
 
     /**
@@ -131,6 +133,7 @@ public final class AdminLocks {
         return holders().stream().map(Holder::client).collect(Collectors.toCollection(TreeSet::new));
     }
 
+    @GuardedBy("this")
     private Optional<Lease> validLease(String name) {
         return Optional.ofNullable(leases.get(name)).filter(this::isValid);
     }

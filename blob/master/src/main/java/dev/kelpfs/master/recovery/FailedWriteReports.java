@@ -1,5 +1,6 @@
 package dev.kelpfs.master.recovery;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.master.volumeserver.VolumeServerCalls;
@@ -29,6 +30,7 @@ public final class FailedWriteReports implements AutoCloseable {
     private final Ticker ticker;
     private final ExecutorService threads;
     /** Guarded by itself. */
+    @GuardedBy("rateLimit")
     private final PingRateLimit rateLimit = new PingRateLimit(MAX_CONCURRENT, MIN_INTERVAL);
     private volatile boolean closed;
 

@@ -1,5 +1,6 @@
 package dev.kelpfs.master.recovery;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.Ticker;
 import java.time.Duration;
 import java.util.HashSet;
@@ -16,8 +17,10 @@ final class FirstResponses {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed;
     /** Guarded by {@link #lock}. */
+    @GuardedBy("lock")
     private final Set<String> responses = new HashSet<>();
     /** Guarded by {@link #lock}. */
+    @GuardedBy("lock")
     private boolean hasReachable;
 
     FirstResponses(int expected, Ticker ticker) {

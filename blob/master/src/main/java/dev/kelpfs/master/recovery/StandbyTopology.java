@@ -1,5 +1,6 @@
 package dev.kelpfs.master.recovery;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.consensus.state.Leadership;
 import dev.kelpfs.consensus.state.Registry;
 import dev.kelpfs.consensus.state.StateLog;
@@ -28,6 +29,7 @@ public final class StandbyTopology implements AutoCloseable {
     /** Guarded by {@link #lock}. */
     private LiveTopology prepared;
     /** Guarded by {@link #lock}. The nodes that {@link #prepared} has, as they were then. */
+    @GuardedBy("lock")
     private Registry.UpNodes known = new Registry.UpNodes(this, Map.of());
 
     public StandbyTopology(StateLog log, TopologySettings settings, Ticker ticker) {

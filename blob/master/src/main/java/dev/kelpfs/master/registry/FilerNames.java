@@ -1,5 +1,6 @@
 package dev.kelpfs.master.registry;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.consensus.state.FilerRegistry;
 import dev.kelpfs.consensus.state.StateCommands;
 import dev.kelpfs.consensus.state.StateLog;
@@ -37,10 +38,13 @@ public final class FilerNames {
     private final Supplier<List<ClusterMembers.Filer>> connected;
     private final InstantSource clock;
     /** What was served at some time during this term, by the keys of the registry. Guarded by this. */
+    @GuardedBy("this")
     private final Set<String> seen = new HashSet<>();
     /** What is being removed: a change that was read from the state before must not bring it back. Guarded by this. */
+    @GuardedBy("this")
     private final Set<String> removed = new HashSet<>();
     /** The last change that {@link #compare} proposed. Guarded by this. */
+    @GuardedBy("this")
     private CompletableFuture<?> proposed = CompletableFuture.completedFuture(null);
 
     /** @param connected the filers that are connected now */

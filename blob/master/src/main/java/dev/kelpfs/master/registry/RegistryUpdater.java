@@ -1,5 +1,6 @@
 package dev.kelpfs.master.registry;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.consensus.state.Registry;
 import dev.kelpfs.consensus.state.StateCommands;
 import dev.kelpfs.consensus.state.StateLog;
@@ -64,6 +65,7 @@ public final class RegistryUpdater implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition workAvailable = lock.newCondition();
     /** Guarded by {@link #lock}. */
+    @GuardedBy("lock")
     private final Set<String> pending = new LinkedHashSet<>();
 
     public RegistryUpdater(StateLog log, ReportedIds seenIds, LiveTopology topology, InstantSource clock, Ticker ticker) {

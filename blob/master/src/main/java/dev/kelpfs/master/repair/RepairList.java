@@ -1,5 +1,6 @@
 package dev.kelpfs.master.repair;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.repair.step.Cancellation;
@@ -29,12 +30,17 @@ final class RepairList {
     private final InstantSource clock;
 
     // Guarded by this.
+    @GuardedBy("this")
     private String paused;
+    @GuardedBy("this")
     private List<String> stuck = List.of();
+    @GuardedBy("this")
     private Map<VolumeId, PlannedRepair> waiting = Map.of();
     /** Of those that wait, the ones that an administrator wants before all others. */
     private final Set<VolumeId> first = new LinkedHashSet<>();
+    @GuardedBy("this")
     private final Map<VolumeId, Running> running = new LinkedHashMap<>();
+    @GuardedBy("this")
     private final Deque<VolumeRepair> ended = new ArrayDeque<>();
 
     private static final class Running {

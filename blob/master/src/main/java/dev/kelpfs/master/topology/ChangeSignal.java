@@ -1,5 +1,6 @@
 package dev.kelpfs.master.topology;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.Ticker;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -9,6 +10,7 @@ public final class ChangeSignal {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition advanced;
     /** Guarded by {@link #lock}. */
+    @GuardedBy("lock")
     private long version;
 
     ChangeSignal(Ticker ticker) {

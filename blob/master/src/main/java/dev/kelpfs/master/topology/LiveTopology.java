@@ -1,5 +1,6 @@
 package dev.kelpfs.master.topology;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.DiskType;
 import dev.kelpfs.core.ShardRatio;
 import dev.kelpfs.core.Ticker;
@@ -46,6 +47,7 @@ public final class LiveTopology {
     private final ChangeSignal changeSignal;
     private final ReentrantLock lock = new ReentrantLock();
     // Guarded by lock.
+    @GuardedBy("lock")
     private Listener listener;
     private final Topology topology;
     private final HeartbeatProcessor heartbeatProcessor;

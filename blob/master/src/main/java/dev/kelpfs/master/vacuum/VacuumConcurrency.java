@@ -1,5 +1,6 @@
 package dev.kelpfs.master.vacuum;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.master.topology.NodeLocation;
 import dev.kelpfs.master.topology.VolumeView;
 import java.util.HashMap;
@@ -21,7 +22,9 @@ final class VacuumConcurrency {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition freed = lock.newCondition();
     // Guarded by lock.
+    @GuardedBy("lock")
     private final Map<String, Integer> busy = new HashMap<>();
+    @GuardedBy("lock")
     private final Set<Integer> volumes = new HashSet<>();
 
     VacuumConcurrency(int perServer) {
@@ -81,6 +84,7 @@ final class VacuumConcurrency {
         }
     }
 
+    @GuardedBy("lock")
     private boolean hasFreeSlots(VolumeView volume) {
         if (volumes.contains(volume.id().bits())) return false;
         for (NodeLocation location : volume.locations()) {

@@ -1,5 +1,6 @@
 package dev.kelpfs.master.watch;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.wire.master.ClusterNodeUpdate;
@@ -41,6 +42,7 @@ public final class ClusterMembers {
     private final InstantSource clock;
     private final RandomGenerator random;
     /** Guarded by this. */
+    @GuardedBy("this")
     private final Map<Key, Member> members = new LinkedHashMap<>();
 
     /** @param random safe for all threads */

@@ -1,5 +1,6 @@
 package dev.kelpfs.master.watch;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.wire.master.KeepConnectedRequest;
 import dev.kelpfs.wire.master.KeepConnectedResponse;
 import io.grpc.Status;
@@ -20,10 +21,15 @@ final class LocationSubscriber implements StreamObserver<KeepConnectedRequest> {
     private final boolean kelp;
     private final int store;
     // All guarded by this.
+    @GuardedBy("this")
     private final ServerCallStreamObserver<KeepConnectedResponse> answers;
+    @GuardedBy("this")
     private final Deque<KeepConnectedResponse> queue = new ArrayDeque<>();
+    @GuardedBy("this")
     private Optional<KeepConnectedRequest> request = Optional.empty();
+    @GuardedBy("this")
     private boolean closing;
+    @GuardedBy("this")
     private boolean ended;
 
     /**

@@ -1,5 +1,6 @@
 package dev.kelpfs.master.watch;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.wire.master.LockRingUpdate;
 import java.time.Duration;
@@ -23,8 +24,11 @@ final class LockRingNotifier {
     private final Function<String, List<String>> filersOf;
     private final Consumer<LockRingUpdate> announce;
     // All guarded by this.
+    @GuardedBy("this")
     private final Map<String, Long> changes = new HashMap<>();
+    @GuardedBy("this")
     private final Map<String, LockRingUpdate> rings = new HashMap<>();
+    @GuardedBy("this")
     private long version;
 
     /**
@@ -73,6 +77,7 @@ final class LockRingNotifier {
     }
 
     /** Versions use the wall clock, so that they also increase when another master becomes leader. No version is used twice. */
+    @GuardedBy("this")
     private long nextVersion() {
         version = Math.max(version + 1, EpochNanos.now(clock));
         return version;

@@ -1,5 +1,6 @@
 package dev.kelpfs.storage.ec;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.Disk.Open;
 import dev.kelpfs.disk.DiskFile;
@@ -24,10 +25,13 @@ final class DeletionJournal {
     private final Disk disk;
 
     /** Guarded by this, as all below. */
+    @GuardedBy("this")
     private final LongSet keys = new LongSet();
+    @GuardedBy("this")
     private final Set<Path> written = new LinkedHashSet<>();
 
     /** True if a file may lack keys, because a write has failed. */
+    @GuardedBy("this")
     private boolean isBehind;
 
     DeletionJournal(Disk disk) {
@@ -84,6 +88,7 @@ final class DeletionJournal {
     }
 
     /** Appends the missing keys to a file. */
+    @GuardedBy("this")
     private void complete(Path path) throws IOException {
         LongSet there = new LongSet();
         for (long key : read(disk, path)) there.add(key);

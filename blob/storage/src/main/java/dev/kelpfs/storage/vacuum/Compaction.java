@@ -1,5 +1,6 @@
 package dev.kelpfs.storage.vacuum;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.disk.DiskFullException;
 import dev.kelpfs.disk.DiskSpace;
@@ -36,6 +37,7 @@ final class Compaction implements RewriteOwner {
     private final Sleeper sleeper;
 
     /** Guarded by this. */
+    @GuardedBy("this")
     private Phase phase = Phase.COMPACTING;
 
     /** Set by any thread, never reset. */

@@ -1,5 +1,6 @@
 package dev.kelpfs.storage.volume;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.disk.DiskFile;
 import java.io.IOException;
@@ -35,14 +36,21 @@ final class GroupSync {
     private final Condition enoughWaiting = lock.newCondition();
 
     // Guarded by the lock.
+    @GuardedBy("lock")
     private long requested;
+    @GuardedBy("lock")
     private long syncing;
+    @GuardedBy("lock")
     private long durable;
+    @GuardedBy("lock")
     private boolean running;
     /** How many appends waited when the last sync ended, including those that it served. */
+    @GuardedBy("lock")
     private long lastWaiting;
     /** The longest delay of the next sync while it waits for more appends. */
+    @GuardedBy("lock")
     private long delayNanos;
+    @GuardedBy("lock")
     private @Nullable IOException failure;
 
     GroupSync(DiskFile dat, Executor diskThreads, Ticker ticker) {

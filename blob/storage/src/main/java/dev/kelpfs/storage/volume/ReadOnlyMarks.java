@@ -1,5 +1,6 @@
 package dev.kelpfs.storage.volume;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.ReplicaPlacement;
 import dev.kelpfs.core.Ttl;
 import dev.kelpfs.storage.files.CodingInfo;
@@ -18,6 +19,7 @@ final class ReadOnlyMarks {
     private final Ttl ttl;
     private final VolumeHealth health;
     /** Content of the info file. Guarded by this. */
+    @GuardedBy("this")
     private VolumeInfo info;
 
     ReadOnlyMarks(VolumeContext context, Path vif, Ttl ttl, VolumeHealth health, VolumeInfo info) {
@@ -58,6 +60,7 @@ final class ReadOnlyMarks {
         return ttl.isNone() ? 0 : context.clock().instant().getEpochSecond() + ttl.duration().toSeconds();
     }
 
+    @GuardedBy("this")
     private void save(VolumeInfo changed) throws IOException {
         VolumeInfoFile.write(context.disk(), vif, changed);
         info = changed;

@@ -1,5 +1,6 @@
 package dev.kelpfs.storage.volume;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +11,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class RewriteLock {
     /** Both guarded by this. */
+    @GuardedBy("this")
     private @Nullable VolumeRewrite rewrite;
+    @GuardedBy("this")
     private boolean closed;
 
     /** The current holder. */

@@ -1,5 +1,6 @@
 package dev.kelpfs.volume.copy;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.DiskType;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.VolumeId;
@@ -31,6 +32,7 @@ public final class StagedVolumes implements AutoCloseable {
     private final Store store;
     private final Ticker ticker;
     /** Guarded by this. */
+    @GuardedBy("this")
     private final Map<VolumeId, Staged> staged = new HashMap<>();
 
     private record Staged(IncomingVolume volume, long sinceNanos) {}
@@ -88,6 +90,7 @@ public final class StagedVolumes implements AutoCloseable {
         }
     }
 
+    @GuardedBy("this")
     private void remove(IncomingVolume volume) {
         staged.remove(volume.id());
         volume.close();

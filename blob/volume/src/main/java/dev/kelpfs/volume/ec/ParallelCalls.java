@@ -1,5 +1,6 @@
 package dev.kelpfs.volume.ec;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,9 +22,13 @@ final class ParallelCalls<T> implements AutoCloseable {
     private final List<Thread> threads = new ArrayList<>();
 
     /** Guarded by the lock, as all below. */
+    @GuardedBy("lock")
     private final List<T> answers = new ArrayList<>();
+    @GuardedBy("lock")
     private final List<String> failures = new ArrayList<>();
+    @GuardedBy("lock")
     private int running;
+    @GuardedBy("lock")
     private @Nullable DeletedElsewhereException deletion;
 
     /** Starts a call; an {@link IOException} counts as no response. */

@@ -1,5 +1,6 @@
 package dev.kelpfs.volume.ec;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.VolumeId;
@@ -50,6 +51,7 @@ final class ShardHealing {
      * Shards in which reads have found damage since the last check began, one bit for each. A volume is in this map while a thread checks
      * it. Guarded by itself.
      */
+    @GuardedBy("suspects")
     private final Map<VolumeId, Integer> suspects = new HashMap<>();
 
     /** @param bytesPerSecond read rate limit of the check; 0 for none */

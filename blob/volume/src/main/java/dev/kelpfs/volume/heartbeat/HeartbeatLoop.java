@@ -1,5 +1,6 @@
 package dev.kelpfs.volume.heartbeat;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.rpc.RpcChannels;
@@ -38,12 +39,16 @@ public final class HeartbeatLoop implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition stopAsked = lock.newCondition();
     /** Guarded by {@code lock}. */
+    @GuardedBy("lock")
     private boolean stopping;
     /** Guarded by {@code lock}. The stream that is open, accepted or not yet. */
+    @GuardedBy("lock")
     private @Nullable HeartbeatStream current;
     /** Guarded by {@code lock}. A leader that was discovered and is not connected yet. */
+    @GuardedBy("lock")
     private Optional<ServerAddress> newLeader = Optional.empty();
     /** Guarded by {@code lock}. The master that has accepted this server; empty if there is none. */
+    @GuardedBy("lock")
     private Optional<ServerAddress> master = Optional.empty();
 
     private HeartbeatLoop(

@@ -1,5 +1,6 @@
 package dev.kelpfs.volume.heartbeat;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.rpc.RpcChannels;
@@ -46,17 +47,22 @@ final class LeaderWatcher implements AutoCloseable {
 
     private final ReentrantLock lock = new ReentrantLock();
     /** By HTTP address, those of the command line first. Guarded by {@link #lock}. */
+    @GuardedBy("lock")
     private final Map<String, ServerAddress> masters = new LinkedHashMap<>();
     /** Guarded by {@link #lock}. */
+    @GuardedBy("lock")
     private final List<Thread> threads = new ArrayList<>();
     /** Guarded by {@link #lock}; term of the last leader that was reported to the listener. */
+    @GuardedBy("lock")
     private long term = -1;
     /** Guarded by {@link #lock}. */
     private ClusterAffinity affinity;
     /** Guarded by {@link #lock}. */
     private final ObservedMasters observed;
     /** Guarded by {@link #lock}: why a leader was refused last, and when. */
+    @GuardedBy("lock")
     private String refusal = "";
+    @GuardedBy("lock")
     private long refusedNanos;
 
     /** Receives the results; must return quickly. */
@@ -152,6 +158,7 @@ final class LeaderWatcher implements AutoCloseable {
         return "it belongs to cluster " + cluster + ", and this server to cluster " + affinity.cluster();
     }
 
+    @GuardedBy("lock")
     private void startWatching(ServerAddress master) {
         if (context.isCancelled()) return;
         threads.add(Thread.ofVirtual().name("kelp-leader-watch").start(() -> watch(master)));
@@ -278,6 +285,7 @@ final class LeaderWatcher implements AutoCloseable {
         }
     }
 
+    @GuardedBy("lock")
     private KnownMasters.Content content() {
         List<ServerAddress> own = masters.values().stream()
                 .filter(master -> observed.clusterOf(master).filter(cluster -> !cluster.isEmpty() && !affinity.isOwn(cluster)).isEmpty())
@@ -286,6 +294,7 @@ final class LeaderWatcher implements AutoCloseable {
     }
 
     /** Handles a response from another cluster. @return whether this server moves there */
+    @GuardedBy("lock")
     private boolean followsOtherCluster(Optional<ServerAddress> leader, List<ServerAddress> members, LeaderView view) {
         if (leader.isEmpty()) return false;
         boolean given = observed.isGiven(leader.get());
@@ -308,6 +317,7 @@ final class LeaderWatcher implements AutoCloseable {
         };
     }
 
+    @GuardedBy("lock")
     private boolean learn(List<ServerAddress> learned) {
         boolean more = false;
         for (ServerAddress master : learned) {

@@ -1,5 +1,6 @@
 package dev.kelpfs.volume.manifest;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.tls.PeerHttpSettings;
@@ -55,6 +56,7 @@ public final class PeerChunks implements AutoCloseable {
     private final PeerHttpSettings outgoing;
 
     /** Created by the first request, because most servers never need it; guarded by this. */
+    @GuardedBy("this")
     private @Nullable HttpClient client;
 
     /**

@@ -1,5 +1,6 @@
 package dev.kelpfs.volume.replication;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -8,8 +9,11 @@ import java.util.function.Consumer;
 final class ReplicaAcks {
     private final Consumer<ReplicationResult> then;
     // Guarded by this.
+    @GuardedBy("this")
     private final List<String> failures = new ArrayList<>(0);
+    @GuardedBy("this")
     private int missing;
+    @GuardedBy("this")
     private long deletedBytes;
 
     /** @param failure empty if the peer has applied the change */
