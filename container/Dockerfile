@@ -8,7 +8,7 @@ FROM eclipse-temurin:25-jre
 COPY weed /opt/kelp/weed
 COPY --from=build /src/tools/cli/target/dist /opt/kelp/dist
 ENV KELP_DIST=/opt/kelp/dist
-# Commands start twice as fast with these caches. One that prints its usage ends with 2.
+# These caches halve startup time. A command that prints its usage exits with 2.
 RUN ln -s /opt/kelp/weed /usr/local/bin/weed \
  && KELP_AOT="make" weed version \
  && { KELP_AOT="make" weed server -h || [ $? = 2 ]; } >/dev/null 2>&1 \
@@ -16,7 +16,7 @@ RUN ln -s /opt/kelp/weed /usr/local/bin/weed \
 COPY container/filer.toml /etc/seaweedfs/filer.toml
 COPY --chmod=755 container/entrypoint.sh /entrypoint.sh
 VOLUME /data
-# Master, volume server, filer, S3 and WebDAV; a gRPC port is 10000 above.
+# Master, volume server, filer, S3 and WebDAV; each gRPC port is the HTTP port + 10000.
 EXPOSE 9333 19333 8080 18080 8888 18888 8333 18333 7333
 ENTRYPOINT ["/entrypoint.sh"]
 CMD ["mini", "-dir=/data"]

@@ -1,6 +1,6 @@
-# A master, a volume server, a filer and an S3 gateway, each in a container of its own.
+# A master, a volume server, a filer and an S3 gateway in separate containers.
 #   docker build -f container/Dockerfile -t kelp . && docker compose -f container/compose.yaml up
-# The key of S3 is set here; choose another one.
+# Change the S3 access key set here.
 version: "3.9"
 
 services:

@@ -1,14 +1,14 @@
 #!/bin/sh
-# Starts a part of Kelp in a container: the first argument names it, the others are its flags. Data is in /data.
+# Starts a Kelp component in a container: the first argument selects it, the rest are its flags. Data is in /data.
 set -eu
 
 if [ "$(id -u)" = 0 ]; then
-    # Servers need no rights of root. Volumes that were made by another image may belong to somebody else.
+    # Servers do not need root. Volumes created by another image may be owned by a different user.
     [ "$(stat -c %u:%g /data)" = 1000:1000 ] || chown -R 1000:1000 /data
     exec setpriv --reuid=1000 --regid=1000 --clear-groups "$0" "$@"
 fi
 
-# Whether a flag is among the arguments: has -max "$@"
+# Tests whether a flag is among the arguments: has -max "$@"
 has() {
     flag=$1
     shift
@@ -32,7 +32,7 @@ case $part in
         ;;
     mini)
         has -dir "$@" || set -- -dir=/data "$@"
-        # Ports of a container are reached from outside.
+        # Container ports must be reachable from outside.
         has -ip.bind "$@" || has -ip "$@" || set -- -ip.bind=0.0.0.0 "$@"
         exec weed -logtostderr=true mini "$@"
         ;;

@@ -1,4 +1,4 @@
-# K8up backs up the volumes of a namespace into a bucket of Kelp every night. "kelp-s3" is the service of the gateway.
+# Nightly K8up backup of a namespace's volumes to a Kelp bucket. "kelp-s3" is the gateway's service.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -7,7 +7,7 @@ type: Opaque
 stringData:
   accessKey: kelp
   secretKey: change-me
-  # Encrypts the backups. Without it nobody reads them again: keep it elsewhere too.
+  # Encrypts the backups. They cannot be restored without it, so keep a copy elsewhere.
   repositoryPassword: change-me-too
 ---
 apiVersion: k8up.io/v1

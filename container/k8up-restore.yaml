@@ -1,10 +1,10 @@
-# K8up brings the latest backup of k8up-backup.yaml back into a volume. Make the claim "restored" first.
+# Restores the latest backup from k8up-backup.yaml into a volume. Create the claim "restored" first.
 apiVersion: k8up.io/v1
 kind: Restore
 metadata:
   name: kelp-restore
 spec:
-  # An older one: its id, as "kubectl get snapshots" shows it.
+  # To restore an older snapshot, set its id from "kubectl get snapshots".
   # snapshot: 1a2b3c4d
   restoreMethod:
     folder:

@@ -1,4 +1,4 @@
-# Alert rules for Prometheus, for servers with -metricsPort. The pages that they name say what to do.
+# Prometheus alerting rules for servers started with -metricsPort. Each links to a runbook.
 groups:
   - name: kelp
     rules:
@@ -7,47 +7,47 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} does not answer"
+          summary: "{{ $labels.instance }} is down"
           page: docs/operations.md#a-volume-server-is-gone
       - alert: KelpWithoutLeader
         expr: sum(SeaweedFS_master_is_leader) == 0 or absent(SeaweedFS_master_is_leader)
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: no master leads, so nothing can be written
+          summary: no master leader; writes are unavailable
           page: docs/operations.md#is-something-wrong
       - alert: KelpCopiesMissing
         expr: sum by (collection) (SeaweedFS_master_under_replicated_volumes) > 0
         for: 30m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value }} volumes of {{ $labels.collection }} lack copies"
+          summary: "{{ $value }} volumes of {{ $labels.collection }} are under-replicated"
           page: docs/operations.md#a-volume-server-is-gone
       - alert: KelpDiskNearlyFull
         expr: SeaweedFS_volumeServer_resource{type="avail"} / ignoring(type) SeaweedFS_volumeServer_resource{type="all"} < 0.1
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.name }} on {{ $labels.instance }} has less than a tenth free"
+          summary: "{{ $labels.name }} on {{ $labels.instance }} has less than 10% free space"
           page: docs/operations.md#a-disk-is-full
       - alert: KelpDiskFullInFourDays
         expr: predict_linear(SeaweedFS_volumeServer_resource{type="avail"}[1d], 4 * 86400) < 0
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.name }} on {{ $labels.instance }} is full in less than four days, if it goes on like today"
+          summary: "{{ $labels.name }} on {{ $labels.instance }} will be full within four days at the current rate"
           page: docs/operations.md#adding-a-server
       - alert: KelpNoPlaceToWrite
         expr: rate(SeaweedFS_master_pick_for_write_error[5m]) > 0
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: writes find no volume that takes them; weed why says the reason
+          summary: no writable volumes; run weed why for the cause
           page: docs/operations.md#a-disk-is-full
       - alert: KelpErrors
         expr: sum(rate(SeaweedFS_s3_request_total{code=~"5.."}[5m])) > 0.01 * sum(rate(SeaweedFS_s3_request_total[5m]))
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: more than one of a hundred S3 requests fails
+          summary: more than 1% of S3 requests are failing
           page: docs/operations.md#is-something-wrong

@@ -49,8 +49,8 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Nearly everything here is generated: 12 MB of source, for which javac takes three times as long as Eclipse's compiler. Generated
-             code does not pass the lint that ours has to. -->
+        <!-- Almost everything here is generated: 12 MB of source, which takes javac three times as long as the Eclipse compiler. Generated
+             code does not pass our lint rules. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>

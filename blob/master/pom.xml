@@ -12,7 +12,7 @@
   <name>Kelp: master</name>
 
   <properties>
-    <!-- The simulation schedules its virtual threads itself; those of processes that died are left to the collector. -->
+    <!-- The simulation schedules its own virtual threads; those of crashed processes are left to the GC. -->
     <kelp.jvmFlags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false</kelp.jvmFlags>
   </properties>
 

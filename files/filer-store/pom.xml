@@ -10,7 +10,7 @@
   </parent>
   <artifactId>kelp-filer-store</artifactId>
   <name>Kelp: filer-store</name>
-  <description>The interface between a filer and a database that keeps its names</description>
+  <description>SPI for filer metadata stores</description>
 
   <dependencies>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-core</artifactId></dependency>

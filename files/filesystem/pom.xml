@@ -31,7 +31,7 @@
   </dependencies>
   <profiles>
     <profile>
-      <!-- A build without tests, as the launcher does it, makes no jar of tests, so it must not ask for one. -->
+      <!-- A build that skips tests, like the launcher's, produces no test jar and must not depend on one. -->
       <id>tests</id>
       <activation><property><name>maven.test.skip</name><value>!true</value></property></activation>
       <dependencies>

@@ -20,7 +20,7 @@
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-chunks</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filer-store</artifactId></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java-util</artifactId></dependency>
-    <!-- Its Snappy unpacks the tables of LevelDB. -->
+    <!-- Provides Snappy for decompressing LevelDB tables. -->
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-compression</artifactId></dependency>
     <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
@@ -35,7 +35,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Its store in memory and its stepped threads are for the tests of what stands on it. -->
+        <!-- The in-memory store and stepped threads are used by the tests of dependent modules. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions><execution><goals><goal>test-jar</goal></goals></execution></executions>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>kelp-remote-clouds</artifactId>
   <name>Kelp: remote-clouds</name>
-  <description>The storages of Amazon, Azure, Google and others as remote storages</description>
+  <description>Remote storage backends for Amazon, Azure, Google and others</description>
 
   <dependencies>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-wire</artifactId></dependency>
@@ -19,7 +19,7 @@
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>s3</artifactId>
       <exclusions>
-        <!-- Two HTTP clients that are not used, 10 MB with what they need. -->
+        <!-- Two unused HTTP clients, 10 MB with their dependencies. -->
         <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId></exclusion>
         <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
       </exclusions>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>kelp-store-cassandra</artifactId>
   <name>Kelp: store-cassandra</name>
-  <description>Keeps the names of a filer in Cassandra</description>
+  <description>Filer metadata store for Cassandra</description>
 
   <dependencies>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-core</artifactId></dependency>

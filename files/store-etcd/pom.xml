@@ -10,7 +10,7 @@
   </parent>
   <artifactId>kelp-store-etcd</artifactId>
   <name>Kelp: store-etcd</name>
-  <description>Keeps the names of a filer in etcd</description>
+  <description>Filer metadata store for etcd</description>
 
   <dependencies>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-core</artifactId></dependency>

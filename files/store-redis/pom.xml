@@ -10,7 +10,7 @@
   </parent>
   <artifactId>kelp-store-redis</artifactId>
   <name>Kelp: store-redis</name>
-  <description>Keeps the names of a filer in Redis</description>
+  <description>Filer metadata store for Redis</description>
 
   <dependencies>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-core</artifactId></dependency>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>kelp-store-sql</artifactId>
   <name>Kelp: store-sql</name>
-  <description>Keeps the names of a filer in PostgreSQL, MySQL, MariaDB or SQLite</description>
+  <description>Filer metadata store for PostgreSQL, MySQL, MariaDB and SQLite</description>
 
   <dependencies>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-core</artifactId></dependency>

@@ -35,7 +35,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The jar for users, target/kelp-hadoop-VERSION-client.jar: it has everything but Hadoop, under names that no program uses. -->
+        <!-- The shaded client jar, target/kelp-hadoop-VERSION-client.jar: everything except Hadoop, relocated to avoid conflicts. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
@@ -48,9 +48,9 @@
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <artifactSet>
                 <excludes>
-                  <!-- Hadoop has it. -->
+                  <!-- Provided by Hadoop. -->
                   <exclude>org.slf4j:*</exclude>
-                  <!-- Only servers need it; gRPC has one of its own. -->
+                  <!-- Only servers need it; gRPC bundles its own. -->
                   <exclude>io.netty:*</exclude>
                   <!-- Annotations for compilers. -->
                   <exclude>org.jspecify:*</exclude>
@@ -66,13 +66,13 @@
                   <artifact>*:*</artifact>
                   <excludes>
                     <exclude>module-info.class</exclude>
-                    <!-- Faster variants of a few classes for newer Java, which would keep their names. -->
+                    <!-- Multi-release variants of a few classes, which would not be relocated. -->
                     <exclude>META-INF/versions/**</exclude>
                     <exclude>META-INF/maven/**</exclude>
                     <exclude>META-INF/*.SF</exclude>
                     <exclude>META-INF/*.DSA</exclude>
                     <exclude>META-INF/*.RSA</exclude>
-                    <!-- Netty does without its native libraries, which do not find themselves under another name. -->
+                    <!-- Netty runs without its native libraries, which fail to load once relocated. -->
                     <exclude>META-INF/native/**</exclude>
                     <exclude>META-INF/native-image/**</exclude>
                     <exclude>META-INF/services/reactor.*</exclude>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>kelp-sync-kafka</artifactId>
   <name>Kelp: sync-kafka</name>
-  <description>Sends the changes of a filer to Kafka, and reads them there</description>
+  <description>Publishes filer change events to Kafka and consumes them</description>
 
   <dependencies>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-core</artifactId></dependency>

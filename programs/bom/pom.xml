@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The libraries for other programs, with one version. It has no parent, because programs would
-     inherit the versions of our libraries, and so is published by a command of its own: mvn -f programs/bom/pom.xml deploy -->
+<!-- BOM for Kelp's libraries. It has no parent, because applications would inherit our dependency versions, so it is published separately:
+     mvn -f programs/bom/pom.xml deploy -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
@@ -9,7 +9,7 @@
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Kelp: bom</name>
-  <description>Versions of the libraries of Kelp that go together</description>
+  <description>Bill of materials for the Kelp libraries</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>

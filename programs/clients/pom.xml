@@ -10,7 +10,7 @@
   </parent>
   <artifactId>kelp-clients</artifactId>
   <name>Kelp: clients</name>
-  <description>kelp-client, kelp-filer-client and kelp-nio in one jar that needs no other, for programs with libraries of their own</description>
+  <description>kelp-client, kelp-filer-client and kelp-nio in one shaded jar, for applications with their own dependencies</description>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
@@ -36,13 +36,14 @@
             <goals><goal>shade</goal></goals>
             <configuration>
               <dependencyReducedPomLocation>${project.build.directory}/published-pom.xml</dependencyReducedPomLocation>
-              <!-- Only what the class of this module can reach; the filters below keep what is found by its name, and all that programs may call. -->
+              <!-- Keep only classes reachable from this module's class; the filters below retain those loaded by name and the public API.
+                   -->
               <minimizeJar>true</minimizeJar>
               <artifactSet>
                 <excludes>
-                  <!-- The program says where its log goes; any version will do. -->
+                  <!-- The application configures logging; any version works. -->
                   <exclude>org.slf4j:*</exclude>
-                  <!-- Servers read the claims of tokens with it. -->
+                  <!-- Used by servers to parse token claims. -->
                   <exclude>tools.jackson.core:*</exclude>
                   <!-- Annotations for compilers. -->
                   <exclude>org.jspecify:*</exclude>
@@ -58,13 +59,13 @@
                   <artifact>*:*</artifact>
                   <excludes>
                     <exclude>module-info.class</exclude>
-                    <!-- Faster variants of a few classes for newer Java, which would keep their names. -->
+                    <!-- Multi-release variants of a few classes, which would not be relocated. -->
                     <exclude>META-INF/versions/**</exclude>
                     <exclude>META-INF/maven/**</exclude>
                     <exclude>META-INF/*.SF</exclude>
                     <exclude>META-INF/*.DSA</exclude>
                     <exclude>META-INF/*.RSA</exclude>
-                    <!-- Netty does without its native libraries, which do not find themselves under another name. -->
+                    <!-- Netty runs without its native libraries, which fail to load once relocated. -->
                     <exclude>META-INF/native/**</exclude>
                     <exclude>META-INF/native-image/**</exclude>
                     <exclude>META-INF/services/reactor.*</exclude>
@@ -99,7 +100,7 @@
                 <filter>
                   <artifact>com.github.ben-manes.caffeine:caffeine</artifact>
                   <excludeDefaults>false</excludeDefaults>
-                  <!-- It has a class for each set of features, which it finds by its name. These are the sets of the clients. -->
+                  <!-- It loads one class per feature set by name. These are the sets the clients use. -->
                   <includes>
                     <include>%regex[com/github/benmanes/caffeine/cache/(SS(MS.*)?|PS(W.*)?|SI|PW)(\.class)?]</include>
                   </includes>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>kelp-embedded</artifactId>
   <name>Kelp: embedded</name>
-  <description>A Kelp server inside a program: for tests, and without any dependency</description>
+  <description>An embedded Kelp server for tests, with no dependencies</description>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
@@ -19,7 +19,7 @@
   </properties>
 
   <dependencies>
-    <!-- All in the jar of this module, where a class loader of its own finds it; so nothing gets onto the class path of users. -->
+    <!-- Bundled in this module's jar and loaded by an isolated class loader, so nothing leaks onto the user's class path. -->
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-cluster</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>

@@ -20,7 +20,7 @@
 
   <dependencies>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-embedded</artifactId></dependency>
-    <!-- Users bring their own; the client of Amazon and of Kelp only if their tests want one. -->
+    <!-- Provided by the user; the Amazon and Kelp clients only if their tests need them. -->
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId><scope>provided</scope></dependency>

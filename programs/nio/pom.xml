@@ -10,7 +10,7 @@
   </parent>
   <artifactId>kelp-nio</artifactId>
   <name>Kelp: nio</name>
-  <description>The files of a filer as paths of java.nio.file</description>
+  <description>A java.nio.file provider for the filer</description>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>

@@ -28,7 +28,7 @@
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-store-sql</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-testkit</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
-    <!-- The upper limit is measured with Netty alone, without any module of Kelp. -->
+    <!-- The baseline is measured with plain Netty, without any Kelp module. -->
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-x86_64</classifier><scope>runtime</scope></dependency>
@@ -38,7 +38,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- JMH writes code around each benchmark; its own style is not ours to lint. -->
+        <!-- Do not lint the code that JMH generates. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>

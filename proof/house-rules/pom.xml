@@ -30,7 +30,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- This module has tests only, and javac warns about the directory of classes that is not there. -->
+        <!-- This module has only tests, and javac warns about the missing classes directory. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>

@@ -12,7 +12,7 @@
   <name>Kelp: system-tests</name>
 
   <properties>
-    <!-- Tests of this tag run only when asked for: mvn -pl :kelp-system-tests test -Dsystem.excluded=none -Dgroups=heavy -->
+    <!-- Tests with this tag are opt-in: mvn -pl :kelp-system-tests test -Dsystem.excluded=none -Dgroups=heavy -->
     <system.excluded>heavy</system.excluded>
   </properties>
 
@@ -21,7 +21,7 @@
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-client</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filer-client</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-testkit</artifactId><scope>test</scope></dependency>
-    <!-- Nothing of it is on the class path; its distribution is what the tests start, so it must be built before them. -->
+    <!-- Not on the class path; the tests start its distribution, so it must be built first. -->
     <dependency>
       <groupId>dev.kelpfs</groupId>
       <artifactId>kelp-cli</artifactId>
@@ -45,7 +45,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- This module has tests only, and javac warns about the directory of classes that is not there. -->
+        <!-- This module has only tests, and javac warns about the missing classes directory. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>

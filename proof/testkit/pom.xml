@@ -13,7 +13,7 @@
 
   <dependencies>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-core</artifactId></dependency>
-    <!-- Its contract is here, for the stores of others, too. -->
+    <!-- Its contract tests live here, so third-party stores can use them too. -->
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filer-store</artifactId></dependency>
     <!-- Recorded exchanges are JSON. -->
     <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId></dependency>

@@ -30,7 +30,7 @@
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filer-client</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-chunks</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-entry</artifactId></dependency>
-    <!-- Apart from the program: only what uses such a database, queue or storage loads them. -->
+    <!-- Kept out of the main jar: loaded only when such a database, queue or storage backend is used. -->
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-store-redis</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-store-cassandra</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-store-sql</artifactId><scope>provided</scope></dependency>
@@ -100,7 +100,7 @@
       </plugins>
     </pluginManagement>
     <plugins>
-      <!-- Client libraries that few processes need, in target/dist/lib/drivers: what no other part of the program has. -->
+      <!-- Rarely needed client libraries go to target/dist/lib/drivers, excluding anything already in the main jar. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -117,8 +117,8 @@
           </execution>
         </executions>
       </plugin>
-      <!-- target/dist/lib/kelp.jar is all that ./weed needs at run time. One jar, because every start pays for each: the JVM
-           looks up its real path and reads its directory and manifest. The module's own artifact stays as thin as any. -->
+      <!-- target/dist/lib/kelp.jar is all that ./weed needs at run time. It is a single jar because each jar adds startup time: the JVM
+           resolves its real path and reads its directory and manifest. The module's own artifact stays thin. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>

@@ -30,7 +30,7 @@
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>s3</artifactId>
       <exclusions>
-        <!-- Two HTTP clients that are not used, 10 MB with what they need. -->
+        <!-- Two unused HTTP clients, 10 MB with their dependencies. -->
         <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId></exclusion>
         <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
       </exclusions>

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- A store for the names of a filer. `mvn verify` tries it, and leaves all jars that belong into plugins/ in target/plugins. -->
+<!-- A filer metadata store. `mvn verify` tests it and puts all jars for plugins/ in target/plugins. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
@@ -14,7 +14,7 @@
   </properties>
 
   <dependencies>
-    <!-- The filer brings this along. -->
+    <!-- Provided by the filer. -->
     <dependency>
       <groupId>dev.kelpfs</groupId><artifactId>kelp-filer-store</artifactId><version>${kelp.version}</version><scope>provided</scope>
     </dependency>
@@ -57,7 +57,7 @@
 
   <profiles>
     <profile>
-      <!-- Maven itself runs on an older Java: a JDK 25 is looked for on this machine. -->
+      <!-- Maven itself runs on an older Java, so discover a local JDK 25. -->
       <id>another-java</id>
       <activation><jdk>!25</jdk></activation>
       <build>

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Not a module of the build of Kelp, because it needs a hundred packages more. ../../junit/outside-project builds and tests it. -->
+<!-- Not part of the main build, because it pulls in a hundred more packages. ../../junit/outside-project builds and tests it. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
@@ -7,7 +7,7 @@
   <artifactId>kelp-spring-boot</artifactId>
   <version>0.1.0-SNAPSHOT</version>
   <name>Kelp: spring-boot</name>
-  <description>Connects the S3 clients of Spring Cloud AWS to a Kelp inside the program</description>
+  <description>Connects Spring Cloud AWS S3 clients to an embedded Kelp</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -39,7 +39,7 @@
 
   <dependencies>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-embedded</artifactId><version>${project.version}</version></dependency>
-    <!-- The program has them. -->
+    <!-- Provided by the application. -->
     <dependency><groupId>io.awspring.cloud</groupId><artifactId>spring-cloud-aws-starter-s3</artifactId><version>${spring-cloud-aws.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-test</artifactId><scope>test</scope></dependency>
   </dependencies>

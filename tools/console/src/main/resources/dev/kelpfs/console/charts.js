@@ -44,7 +44,7 @@ export async function draw(root) {
     const size = () => ({ width: Math.max(200, place.clientWidth), height: 180 });
     const chart = new uPlot({
       ...size(),
-      // The last time is as wide as the others.
+      // Leave space for the last time label.
       padding: [8, 36, 0, 0],
       cursor: { y: false, points: { size: 6 } },
       scales: { y: { range: (plot, low, high) => [0, Math.max(1, high * 1.1)] } },
@@ -61,7 +61,7 @@ export async function draw(root) {
   }
 }
 
-/** The canvas does not follow the colours of the page by itself. */
+/** The canvas does not pick up theme changes automatically. */
 export function redraw() {
   for (const [place, chart] of drawn) { chart.destroy(); drawn.delete(place); }
   draw(document);

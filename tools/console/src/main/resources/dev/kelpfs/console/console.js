@@ -1,4 +1,4 @@
-// Comfort for pages that also work without it: local times, a refresh each 10 s, questions before deletions, charts and uploads.
+// Progressive enhancement: local times, a refresh every 10 s, delete confirmations, charts and uploads.
 const clock = new Intl.DateTimeFormat(undefined, { timeStyle: 'medium' });
 const full = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'short' });
 const REFRESH_MS = 10_000;
@@ -13,7 +13,7 @@ function improve(root) {
     copy.addEventListener('click', async () => {
       const text = copy.parentElement.querySelector('[data-copy]');
       text.select();
-      // Browsers have a clipboard only for pages that came by HTTPS or from this machine.
+      // The clipboard API is only available over HTTPS or on localhost.
       if (navigator.clipboard) await navigator.clipboard.writeText(text.value);
       else document.execCommand('copy');
       say('Copied.');
@@ -26,7 +26,7 @@ export function say(text) {
   document.getElementById('notice').textContent = text;
 }
 
-/** Takes the main part of this page anew from the server. */
+/** Reloads the main part of the page from the server. */
 export async function refresh() {
   const asked = location.href;
   let page;
@@ -35,7 +35,7 @@ export async function refresh() {
     if (answer.redirected) return location.reload();
     page = new DOMParser().parseFromString(await answer.text(), 'text/html');
   } catch {
-    // The old numbers stay, grey.
+    // Keep the stale values, greyed out.
     document.body.classList.add('stale');
     return;
   }
@@ -46,14 +46,14 @@ export async function refresh() {
   const uploads = document.querySelector('.drop');
   document.getElementById('main').replaceWith(document.adoptNode(next));
   document.querySelectorAll('main details').forEach((each, index) => { each.open = open[index] ?? false; });
-  // Uploads go on in the old list.
+  // Running uploads continue in the old list.
   if (uploads) next.querySelector('.drop')?.replaceWith(uploads);
   const asOf = page.getElementById('as-of');
   if (asOf) document.getElementById('as-of').replaceWith(asOf);
   improve(document);
 }
 
-/** Nothing is taken away from somebody who writes, selects or has a menu open. */
+/** Never refresh while the user is typing, selecting text or has a menu open. */
 function isBusy() {
   const main = document.getElementById('main');
   return document.hidden || main.contains(document.activeElement) && document.activeElement !== main
@@ -78,7 +78,7 @@ document.addEventListener('keydown', event => {
 function showKeys() {
   const keys = document.querySelector('dialog') ?? document.createElement('dialog');
   keys.className = 'keys';
-  keys.innerHTML = `<h2>Keys</h2><dl class="facts"><dt><kbd>/</kbd><dd>search<dt><kbd>Esc</kbd><dd>close menus<dt><kbd>?</kbd><dd>this list</dl>
+  keys.innerHTML = `<h2>Keyboard shortcuts</h2><dl class="facts"><dt><kbd>/</kbd><dd>search<dt><kbd>Esc</kbd><dd>close menus<dt><kbd>?</kbd><dd>this list</dl>
     <form method="dialog"><button class="main">Close</button></form>`;
   document.body.append(keys);
   if (!keys.open) keys.showModal();

@@ -1,3 +1,3 @@
-// Before anything is drawn: the colours that the user has chosen here, instead of those of the system.
+// Applies the user's theme override before the first paint.
 const theme = localStorage.getItem('kelp-theme');
 if (theme) document.documentElement.dataset.theme = theme;

@@ -1,4 +1,4 @@
-// Uploads files and folders that are dropped on the page or chosen. Large files go in parts, and a broken upload goes on where it was.
+// Uploads dropped or selected files and folders. Large files are sent in parts, and interrupted uploads resume.
 import { refresh, say } from './console.js';
 
 const PART = 16 * 1024 * 1024;
@@ -31,7 +31,7 @@ export function start(drop) {
       const job = { key: prefix + path, file, row, progress, abort: new AbortController() };
       stop.addEventListener('click', () => { job.abort.abort(); row.remove(); });
       waiting.push(job);
-      // Thousands of rows would make the page slow; the rest appears as these end.
+      // Thousands of rows would slow the page down; the rest appear as these finish.
       if (list.children.length < 50) list.append(row);
     }
     next();
@@ -86,7 +86,7 @@ export function start(drop) {
     if (!event.dataTransfer.files.length) return;
     event.preventDefault();
     drop.classList.remove('over');
-    // The entries are gone as soon as this handler waits for something.
+    // The entries become invalid at this handler's first await.
     const entries = [...event.dataTransfer.items].map(item => item.webkitGetAsEntry?.()).filter(Boolean);
     const plain = [...event.dataTransfer.files].map(file => [file.name, file]);
     add(entries.length ? (await Promise.all(entries.map(entry => read(entry, '')))).flat() : plain);
@@ -100,7 +100,7 @@ async function read(entry, path) {
   const reader = entry.createReader();
   const all = [];
   while (true) {
-    // A reader gives at most a hundred entries at a time.
+    // A reader returns at most 100 entries per call.
     const some = await new Promise((entries, failed) => reader.readEntries(entries, failed));
     if (!some.length) return all;
     for (const each of some) all.push(...await read(each, `${path}${entry.name}/`));
@@ -140,7 +140,7 @@ async function ask(address, options = {}) {
   throw new Error((await answer.text()).trim() || `status ${answer.status}`);
 }
 
-/** Sends a piece, again after a pause if the connection broke. fetch() does not say how much was sent. */
+/** Sends one part, retrying after a delay if the connection drops. fetch() does not report upload progress. */
 async function post(address, piece, job, from) {
   for (let attempt = 1; ; attempt++) {
     try {
@@ -165,7 +165,7 @@ function once(address, piece, job, from) {
       failure.isFinal = request.status < 500;
       failed(failure);
     };
-    request.onerror = () => failed(new Error('the connection broke'));
+    request.onerror = () => failed(new Error('connection lost'));
     job.abort.signal.addEventListener('abort', () => { request.abort(); failed(new Error('stopped')); });
     request.send(piece);
   });

@@ -1,10 +1,10 @@
 'use strict';
-// The listing works without this script. It adds progress of uploads, dropping files, sorting, and questions before something is lost.
+// Progressive enhancement for the listing: upload progress, drag and drop, sorting, and confirmation of destructive actions.
 
 const upload = document.querySelector('.upload');
 const MOST_AT_ONCE = 3;
 
-/** Adds what the list can do with a script only. */
+/** Adds the list features that require JavaScript. */
 function decorate() {
   for (const time of document.querySelectorAll('time')) {
     time.textContent = new Date(time.dateTime).toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'short' });
@@ -12,7 +12,7 @@ function decorate() {
   makeSortable(document.querySelector('table'));
 }
 
-/** Shows the list as it is now, and keeps what stands above it, such as uploads that failed. */
+/** Refreshes the list, preserving the content above it, such as failed uploads. */
 async function refresh() {
   const answer = await fetch(location.href).catch(() => null);
   if (!answer || !answer.ok) return;
@@ -69,7 +69,7 @@ async function send(task) {
   const directory = new URL(upload.action).pathname;
   const url = directory + task.path.split('/').map(encodeURIComponent).join('/');
   const known = await fetch(url, { method: 'HEAD' }).catch(() => null);
-  if (known && known.ok && !confirm(`${task.path} is here already. Replace it?`)) {
+  if (known && known.ok && !confirm(`${task.path} already exists. Replace it?`)) {
     task.row.remove();
     return;
   }
@@ -88,7 +88,7 @@ async function send(task) {
         const name = document.createElement('strong');
         name.textContent = task.path;
         task.row.className = 'failed';
-        task.row.replaceChildren(name, ' was not stored: ' + reason(request), task.stop);
+        task.row.replaceChildren(name, ' failed to upload: ' + reason(request), task.stop);
         task.stop.textContent = 'Close';
       }
       done();
@@ -104,12 +104,12 @@ function reason(request) {
   try {
     return JSON.parse(request.responseText).error;
   } catch (noJson) {
-    return request.status === 0 ? 'the connection broke' : 'status ' + request.status;
+    return request.status === 0 ? 'connection lost' : 'status ' + request.status;
   }
 }
 
 if (upload) {
-  // One button that asks for files and sends them at once.
+  // A single button opens the file picker and uploads immediately.
   const input = upload.querySelector('input');
   input.hidden = true;
   upload.querySelector('button').textContent = 'Upload files';
@@ -169,7 +169,7 @@ document.addEventListener('click', event => {
   }
 });
 
-// A menu opens with the name selected, without its ending.
+// A menu opens with the file name selected, excluding the extension.
 document.addEventListener('toggle', event => {
   const name = event.target.open && event.target.querySelector('input[name="to"]');
   if (!name) return;
