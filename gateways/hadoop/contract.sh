@@ -1,6 +1,6 @@
 #!/bin/sh
-# Runs Hadoop's own tests of file systems on a server of their own, with the jar that users take. Two minutes; exits with 1 if one fails
-# that is not named in docs/hadoop.md.
+# Runs Hadoop's file system contract tests against a dedicated server, using the client jar. Takes two minutes; exits with 1 on any failure
+# not listed in docs/hadoop.md.
 #
 #   mvn -B -ntp -pl :kelp-hadoop -am package -DskipTests && gateways/hadoop/contract.sh
 set -eu
