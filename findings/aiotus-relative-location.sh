@@ -1,10 +1,10 @@
 #!/bin/sh
-# aiotus 1.1.0 (Python client for resumable uploads, TUS 1.0.0): it cannot upload to a server that answers the creation with a path as
-# Location, such as "/files/1". The protocol allows that, and browsers' clients resolve it. aiotus logs the reason and returns None;
-# it raises nothing. With an absolute URL the same upload works.
+# aiotus 1.1.0 (Python client for resumable uploads, TUS 1.0.0) cannot upload to a server whose creation response has a relative Location,
+# such as "/files/1". The protocol allows this, and browser clients resolve it. aiotus logs the reason and returns None without raising. The
+# same upload works with an absolute URL.
 #
 # Seen: relative: None, 0 bytes stored; absolute: 10 bytes stored.
-# Needs Python 3.9 or newer with pip. Exits with 1 if the behaviour is another one.
+# Needs Python 3.9 or newer with pip. Exits with 1 if the behaviour differs.
 set -eu
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

@@ -1,11 +1,11 @@
 #!/bin/sh
-# boto3 1.45.5 (botocore 1.45.5, AWS's SDK for Python): objects that are encrypted with a key of the customer (SSE-C). get_object takes the 32
-# bytes of the key, encodes them in base64 and adds their MD5 sum. get_object_attributes has the same parameters, and its page says that the
-# sum is "automatically populated if it is not provided"; but it sends the key as it is, without a sum, and refuses bytes. S3 answers 400.
-# Programs have to encode the key and its sum themselves for this one call, and for list_parts.
+# boto3 1.45.5 (botocore 1.45.5, the AWS SDK for Python) with customer-provided keys (SSE-C): get_object takes the 32-byte key,
+# base64-encodes it and adds its MD5 digest. get_object_attributes has the same parameters, and its documentation says the digest is
+# "automatically populated if it is not provided", but it sends the key unencoded, without a digest, and rejects bytes. S3 returns 400.
+# Applications must encode the key and digest themselves for this call and for list_parts.
 #
 # Seen: get_object: key encoded, sum sent; get_object_attributes: key as it is, no sum, bytes refused; list_parts: the same
-# Needs Python 3.10 or newer with pip. Exits with 1 if the behaviour is another one.
+# Needs Python 3.10 or newer with pip. Exits with 1 if the behaviour differs.
 set -eu
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

@@ -1,11 +1,11 @@
 #!/bin/sh
-# io.grpc:grpc-netty-shaded 1.85.1: ManagedChannel.resetConnectBackoff connects again at once, but the calls that follow do not wait for it.
-# They fail with the error of the last attempt until the new connection stands, though the server is back, and a call on a channel that has
-# never failed would wait. So a reset before each call does not help the first call; a new channel does, or withWaitForReady.
+# io.grpc:grpc-netty-shaded 1.85.1: ManagedChannel.resetConnectBackoff reconnects immediately, but subsequent calls do not wait for it. They
+# fail with the last attempt's error until the new connection is established, even though the server is back and a call on a channel that
+# never failed would wait. Resetting before each call therefore does not help the first call; a new channel or withWaitForReady does.
 #
-# Guess before: the call after the reset waits for the connection. Seen: of 20 first calls after a reset 17 to 19 fail with UNAVAILABLE, as
+# Expected: the call after the reset waits for the connection. Seen: of 20 first calls after a reset 17 to 19 fail with UNAVAILABLE, as
 # they are faster than the connection; of 20 on a new channel all succeed.
-# Needs Maven and a JDK 17 or newer. Exits with 1 if the behaviour is another one.
+# Needs Maven and a JDK 17 or newer. Exits with 1 if the behaviour differs.
 set -eu
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

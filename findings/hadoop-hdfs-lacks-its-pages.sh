@@ -1,10 +1,10 @@
 #!/bin/sh
-# org.apache.hadoop:hadoop-hdfs 3.5.0 from Maven lacks webapps/, the pages of its servers, which only the binary distribution has. So a name
-# node with all that Maven resolves does not start, for want of a page that nobody asked for. An empty directory webapps/hdfs on the class
-# path is enough for it (webapps/datanode for a data node).
+# org.apache.hadoop:hadoop-hdfs 3.5.0 from Maven lacks webapps/, the web UI, which ships only in the binary distribution. A NameNode built
+# from Maven dependencies therefore fails to start even if the UI is never used. An empty webapps/hdfs directory on the class path is enough
+# (webapps/datanode for a DataNode).
 #
 # Seen: without it FileNotFoundException: webapps/hdfs not found in CLASSPATH; with it the name node is active.
-# Needs Maven and a JDK 17 as java or in JAVA17_HOME. Exits with 1 if the behaviour is another one.
+# Needs Maven and a JDK 17 as java or in JAVA17_HOME. Exits with 1 if the behaviour differs.
 set -eu
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

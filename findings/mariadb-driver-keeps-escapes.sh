@@ -1,10 +1,10 @@
 #!/bin/sh
-# org.mariadb.jdbc:mariadb-java-client 3.5.6 takes the options of a JDBC URL as they are written. PostgreSQL's driver (42.7.14) decodes
-# them. So a path that was escaped for the URL, as one has to for PostgreSQL if it may hold a & or a %, is a file that does not exist for
-# MariaDB: "Failed load keyStore". Options that are passed as properties beside the URL mean the same to both.
+# org.mariadb.jdbc:mariadb-java-client 3.5.6 does not URL-decode JDBC URL options; the PostgreSQL driver (42.7.14) does. A path that is
+# URL-encoded, as PostgreSQL requires if it may contain & or %, is therefore not found by MariaDB: "Failed load keyStore". Options passed as
+# properties behave the same in both.
 #
 # Seen: MariaDB %2Ftmp%2Fca.crt, with a property /tmp/ca.crt; PostgreSQL /tmp/ca.crt.
-# Needs Maven and a JDK of at least 11. Exits with 1 if the behaviour is another one.
+# Needs Maven and a JDK of at least 11. Exits with 1 if the behaviour differs.
 set -eu
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

@@ -1,11 +1,11 @@
 #!/bin/sh
-# minio-go 7.0.91 (client of S3 for Go; mc uses it): a copy takes long, so S3 may answer 200 before it has ended, and then
-# report a failure in the document. CopyObject decodes that document without looking at its root element. An <Error> becomes a success
-# without an ETag, and a program that moves an object deletes the source next. CompleteMultipartUpload of the same library looks.
-# Programs have to check that UploadInfo.ETag is not empty.
+# minio-go 7.0.91 (S3 client for Go, used by mc): S3 may return 200 before a long copy finishes and then report a failure in the body.
+# CopyObject decodes the body without checking its root element, so an <Error> becomes a success without an ETag, and an application that is
+# moving the object then deletes the source. CompleteMultipartUpload in the same library does check. Applications must verify that
+# UploadInfo.ETag is not empty.
 #
 # Seen: CopyObject: error <nil>, ETag ""
-# Needs Go. Exits with 1 if the behaviour is another one.
+# Needs Go. Exits with 1 if the behaviour differs.
 set -eu
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

@@ -1,10 +1,10 @@
 #!/bin/sh
-# node-seaweedfs 1.4.0 (client of SeaweedFS for Node.js): it looks at the status of an answer only for 404. An upload that the volume
-# server refuses, as when a copy could not be written (500), is reported as stored; and when a file cannot be read (503), the text of
-# the error is returned as its content. Programs that use it have to read back what they wrote, and to compare lengths or digests.
+# node-seaweedfs 1.4.0 (SeaweedFS client for Node.js) checks the response status only for 404. An upload that the volume server rejects,
+# e.g. because a replica write failed (500), is reported as stored, and when a read fails (503) the error text is returned as the file
+# content. Applications must read back what they wrote and compare lengths or digests.
 #
-# Seen: write: resolved with 3,01637037d6; read: resolved with {"error":"disk is away"}
-# Needs Node.js with npm. Exits with 1 if the behaviour is another one.
+# Seen: write: resolved with 3,01637037d6; read: resolved with {"error":"disk is offline"}
+# Needs Node.js with npm. Exits with 1 if the behaviour differs.
 set -eu
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -21,7 +21,7 @@ const server = http.createServer((request, response) => {
     if (request.url.startsWith("/dir/assign")) answer(200, {fid: "3,01637037d6", url: here, publicUrl: here, count: 1});
     else if (request.url.startsWith("/dir/lookup")) answer(200, {volumeId: "3", locations: [{url: here, publicUrl: here}]});
     else if (request.method === "POST") answer(500, {error: "a copy could not be written"});
-    else answer(503, {error: "disk is away"});
+    else answer(503, {error: "disk is offline"});
   });
 });
 
@@ -32,7 +32,7 @@ server.listen(0, "127.0.0.1", async () => {
   const written = await outcome(client.write(Buffer.from("hello")).then((stored) => stored.fid));
   const read = await outcome(client.read("3,01637037d6"));
   console.log(`write: ${written}; read: ${read}`);
-  process.exit(written === "resolved with 3,01637037d6" && read === 'resolved with {"error":"disk is away"}' ? 0 : 1);
+  process.exit(written === "resolved with 3,01637037d6" && read === 'resolved with {"error":"disk is offline"}' ? 0 : 1);
 });
 JAVASCRIPT
 node refused.js

@@ -1,11 +1,11 @@
 #!/bin/sh
-# paramiko 5.1.0 (PyPI): a file that the server refuses at its end looks stored. SFTPFile.close ignores the server's answer, so `with
-# sftp.open(…, "w")` ends without an error. SFTP servers in front of a storage, and those with quotas, often learn only then whether they can
-# keep a file. Of the same server, asyncssh's client reports the failure. SFTPClient.put asks for the size afterwards, which finds it unless
-# there was an old file of the same length.
+# paramiko 5.1.0 (PyPI): a file that the server rejects on close appears to be stored. SFTPFile.close ignores the server's response, so
+# `with sftp.open(…, "w")` exits without an error. SFTP gateways to a storage backend, and servers with quotas, often learn only on close
+# whether they can store a file. The asyncssh client reports the failure against the same server. SFTPClient.put checks the size afterwards,
+# which catches it unless an older file had the same length.
 #
-# Guess before: close() raises OSError with the text of the server. Seen: it returns, and nothing is said.
-# Needs Python 3.10 or newer. Exits with 1 if the behaviour is another one.
+# Expected: close() raises OSError with the server's message. Seen: it returns silently.
+# Needs Python 3.10 or newer. Exits with 1 if the behaviour differs.
 set -eu
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

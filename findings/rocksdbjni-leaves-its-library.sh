@@ -1,10 +1,10 @@
 #!/bin/sh
-# org.rocksdb:rocksdbjni 11.8.1 (Linux): every start writes the native library, 17 MB, into java.io.tmpdir under a new name, and only an
-# orderly end of the JVM removes it. A service that is killed and restarted fills the temporary directory.
+# org.rocksdb:rocksdbjni 11.8.1 (Linux): every start extracts the 17 MB native library into java.io.tmpdir under a new name, and only a
+# clean JVM shutdown removes it. A service that is repeatedly killed and restarted fills the temporary directory.
 # NativeLibraryLoader.getInstance().loadLibrary(directory), called before RocksDB.loadLibrary(), uses one file in that directory instead.
 #
 # Seen: 3 killed processes leave 3 files; with the call above, one file in the directory and none in the temporary one.
-# Needs Maven and a JDK of at least 11. Exits with 1 if the behaviour is another one.
+# Needs Maven and a JDK of at least 11. Exits with 1 if the behaviour differs.
 set -eu
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

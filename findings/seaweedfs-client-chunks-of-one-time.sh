@@ -1,11 +1,11 @@
 #!/bin/sh
-# com.seaweedfs:seaweedfs-client 3.71 (the Java client below SeaweedFS's Hadoop file system): where two chunks of a file overlap and have
-# the same modification time, a reader gets neither of them right. The beginning of the first chunk vanishes, so that it is read as zeros,
-# and behind the overlap bytes are read that lie beyond the end of the first chunk. With times that differ by 1 ns the later chunk wins, as
-# everywhere else. Whoever writes chunks has to give overlapping ones different times, also on machines with a coarse clock.
+# com.seaweedfs:seaweedfs-client 3.71 (the Java client behind SeaweedFS's Hadoop file system): if two chunks overlap and have the same
+# modification time, both are read incorrectly. The start of the first chunk is lost and reads as zeros, and after the overlap the reader
+# fetches bytes past the end of the first chunk. If the times differ by 1 ns, the later chunk wins as usual. Writers must give overlapping
+# chunks distinct timestamps, even on machines with a coarse clock.
 #
 # Seen, for a = bytes 0 to 4 and b = bytes 2 to 6: same time "2-4 b+0, 4-6 a+4"; b later "0-2 a+0, 2-6 b+0".
-# Needs Maven and a JDK of at least 11. Exits with 1 if the behaviour is another one.
+# Needs Maven and a JDK of at least 11. Exits with 1 if the behaviour differs.
 set -eu
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

@@ -1,14 +1,14 @@
-// Looks at pages as people see them, on a desk in the light and on a phone in the dark, and has axe-core look, too.
+// Checks pages in a light desktop view and a dark phone view, and runs axe-core on them.
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
-/** Pages that one reads on a phone without moving a table. */
+/** Pages that must be readable on a phone without scrolling a table. */
 const WHOLE = ['overview', 'events', 'why', 'refused'];
 const VIEWS = [['light', 1400], ['dark', 390]];
 
-/** @returns a function that looks at a page, adds what is wrong to problems, and keeps a picture of each view */
+/** @returns a function that checks a page, appends its findings to problems, and saves a screenshot of each view */
 export async function looker(browser, state, origin, pictures, problems) {
   const views = await Promise.all(VIEWS.map(async ([colorScheme, width]) => {
     const context = await browser.newContext({ storageState: state, colorScheme, viewport: { width, height: 900 } });

@@ -1,4 +1,4 @@
-// An identity provider (OpenID Connect) with pages of its own, at which every name may log in by any password.
+// An OpenID Connect provider with its own login pages that accepts any user name and password.
 import { execFileSync } from 'node:child_process';
 import Provider from 'oidc-provider';
 
@@ -15,7 +15,7 @@ client_secret = "${SECRET}"
 role = "arn:aws:iam::000000000000:role/people"
 `;
 
-/** Registers the provider in the cluster, and makes a role for all who log in there. */
+/** Registers the provider in the cluster and creates a role for its users. */
 export function trust(port, server) {
   const iam = (action, parameters) => execFileSync('curl', ['-sSf', '--aws-sigv4', 'aws:amz:us-east-1:iam', '--user', `${server.key}:${server.secret}`,
     '--data', new URLSearchParams({ Action: action, Version: '2010-05-08', ...parameters }).toString(), server.s3]);
@@ -26,7 +26,7 @@ export function trust(port, server) {
   iam('AttachRolePolicy', { RoleName: 'people', PolicyArn: 'arn:aws:iam::aws:policy/AmazonS3FullAccess' });
 }
 
-/** Starts it. Its tokens hold for a second, so that the console has to renew them. @returns the names that may not log in any more, and a function */
+/** Starts it. Tokens expire after a second, forcing the console to renew them. @returns the blocked user names, and a function */
 export async function startProvider(port, redirects) {
   const gone = new Set();
   const provider = new Provider(`http://${HOST}:${port}`, {

@@ -1,4 +1,4 @@
-// A cluster of its own for the test, in a new directory.
+// A dedicated test cluster in a new directory.
 import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, request } from 'node:http';
@@ -68,7 +68,7 @@ export async function start(security) {
       await new Promise(done => shell.on('exit', done));
       return printed;
     },
-    /** Copies all files to a directory, until the end. */
+    /** Continuously replicates all files to a directory until shutdown. */
     startBackup() {
       writeFileSync(join(directory, 'replication.toml'), `[sink.local]\nenabled = true\ndirectory = "${directory}/copy"\n`);
       children.push(weed(directory, 'filer.backup', `-filer=${HOST}:${ports.filer}`, '-filerPath=/buckets'));
@@ -80,7 +80,7 @@ export async function start(security) {
   };
 }
 
-/** A program that gets events. @returns its address, the bodies that came, and a function that ends it */
+/** An event receiver. @returns its address, the bodies received, and a function that stops it */
 export async function startHook() {
   const bodies = [];
   const hook = createServer(async (asked, reply) => {
@@ -93,7 +93,7 @@ export async function startHook() {
   return { address: `http://${HOST}:${hook.address().port}/secret-path`, bodies, stop: () => hook.close() };
 }
 
-/** A proxy that has the console below a path. @returns the address, and a function that ends it */
+/** A proxy that serves the console under a path prefix. @returns the address, and a function that stops it */
 export async function startProxy(console_, path) {
   const { hostname, port } = new URL(console_);
   const proxy = createServer((asked, reply) => {

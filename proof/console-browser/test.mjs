@@ -1,4 +1,4 @@
-// Uses the console as people do, in Chromium: as administrator, viewer and stranger. Then it looks at each page.
+// Drives the console in Chromium as an administrator, a viewer and an unprivileged user, then checks every page.
 import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -48,7 +48,7 @@ async function logIn(at, key, secret) {
   return page;
 }
 
-/** Reloads until a text is there, which another process writes. */
+/** Reloads until a text written by another process appears. */
 async function reloadUntil(page, text) {
   for (let tries = 0; tries < 60; tries++) {
     await page.reload();
@@ -68,7 +68,7 @@ try {
     await other.goto(server.link);
     await other.getByText('This link was used before').waitFor();
   });
-  await step('a bucket is made', async () => {
+  await step('a bucket is created', async () => {
     await page.getByRole('link', { name: 'Buckets' }).click();
     await page.getByLabel('Name of a new bucket').fill('holidays');
     await page.getByRole('button', { name: 'Create' }).click();
@@ -85,7 +85,7 @@ try {
     await page.getByRole('link', { name: 'sea/' }).click();
     await page.getByRole('link', { name: 'waves & <sand>.txt' }).waitFor();
   });
-  await step('somebody without a key opens a shared link', async () => {
+  await step('an anonymous user opens a shared link', async () => {
     await page.goto(`${origin}/object?bucket=holidays&key=summer/notes.txt`);
     await page.getByRole('button', { name: 'Make a link' }).click();
     const link = await page.getByLabel('The link', { exact: true }).inputValue();
@@ -103,7 +103,7 @@ try {
     await page.dispatchEvent('.drop', 'drop', { dataTransfer: dropped });
     await page.getByRole('link', { name: 'dropped.txt' }).waitFor({ timeout: 60_000 });
   });
-  await step('an upload that was broken off goes on where it was', async () => {
+  await step('an interrupted upload resumes', async () => {
     const file = join(mkdtempSync(join(tmpdir(), 'kelp-large-')), 'large.bin');
     writeFileSync(file, Buffer.alloc(33 << 20, 7));
     const sent = [];
@@ -125,7 +125,7 @@ try {
     await page.getByText('1 file uploaded.').waitFor({ timeout: 120_000 });
     assert.deepEqual(sent, ['2', '3']);
   });
-  await step('what was uploaded comes back', async () => {
+  await step('uploaded files can be read back', async () => {
     await page.goto(`${origin}/object?bucket=holidays&key=summer/notes.txt`);
     const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('link', { name: 'Download' }).click()]);
     assert.equal(readFileSync(await download.path(), 'utf8'), 'wind from the north\n');
@@ -153,7 +153,7 @@ try {
     await visit.close();
     foreign.close();
   });
-  await step('a program hears what happens in a bucket', async () => {
+  await step('an application receives bucket events', async () => {
     assert.match(await server.shell(`s3.events -name=hook -endpoint=${hook.address}`), /arn:minio:sqs::hook:webhook/);
     await page.goto(`${origin}/bucket?name=holidays`);
     await page.getByRole('button', { name: 'Add' }).last().click();
@@ -162,7 +162,7 @@ try {
     await page.getByRole('rowheader', { name: 'hook' }).waitFor();
     assert.equal(await page.getByText('secret-path').count(), 0);
   });
-  await step('a policy is given to a group, and a user joins it', async () => {
+  await step('a policy is attached to a group, and a user joins it', async () => {
     await page.goto(`${origin}/policies`);
     await page.getByLabel('Name of the policy').fill('of-holidays');
     const document = page.getByLabel('Policy as JSON');
@@ -177,7 +177,7 @@ try {
     await page.getByText('The policy counts from now on.').waitFor();
   });
   const people = {};
-  await step('users are made, each with a key', async () => {
+  await step('users are created, each with a key', async () => {
     for (const [name, role] of [['vera', 'viewer'], ['otto', 'none']]) {
       await page.goto(`${origin}/users`);
       await page.getByLabel('Name of a new user').fill(name);
@@ -188,7 +188,7 @@ try {
       people[name] = await logIn(`${origin}/`, key, secret);
     }
   });
-  await step('a viewer sees the cluster, and nothing that a viewer may not do', async () => {
+  await step('a viewer sees the cluster, and no unauthorized actions', async () => {
     const vera = people.vera;
     for (const each of ['', 'servers', 'volumes', 'repairs', 'buckets', 'objects?bucket=holidays', 'bucket?name=holidays',
       'object?bucket=holidays&key=summer/notes.txt', 'users', 'copies', 'events', 'why']) {
@@ -198,14 +198,14 @@ try {
       assert.deepEqual(offered.filter(text => !['Show', 'Find out', 'Make a link', 'Ask', 'Copy'].includes(text)), [], each);
     }
   });
-  await step('a stranger sees itself, and no bucket of others', async () => {
+  await step('an unprivileged user sees itself, but no buckets of other users', async () => {
     const menu = await people.otto.locator('header nav a').allInnerTexts();
     assert.deepEqual(menu, ['Buckets', 'Users']);
     assert.equal(await people.otto.getByText('holidays').count(), 0);
     assert.equal((await people.otto.goto(`${origin}/servers`)).status(), 404);
     assert.notEqual((await people.otto.goto(`${origin}/objects?bucket=holidays`)).status(), 200);
   });
-  await step('it works below a path of a proxy', async () => {
+  await step('it works behind a proxy path prefix', async () => {
     const proxy = await startProxy(origin, '/kelp/');
     const below = await logIn(proxy.address, server.key, server.secret);
     await below.getByRole('link', { name: 'Buckets' }).click();
@@ -218,7 +218,7 @@ try {
     await below.context().close();
     proxy.stop();
   });
-  await step('people log in by an identity provider, also below a path of a proxy', async () => {
+  await step('users log in through an identity provider, also behind a proxy path prefix', async () => {
     const paul = await (await browser.newContext()).newPage();
     await paul.goto(`${origin}/`);
     await paul.getByRole('link', { name: 'Log in with Staff ID' }).click();
@@ -266,7 +266,7 @@ try {
     await elsewhere.getByLabel('Access key').waitFor();
     await elsewhere.context().close();
   });
-  await step('it can be read without a script', async () => {
+  await step('it can be read without JavaScript', async () => {
     const plain = await (await browser.newContext({ storageState: await context.storageState(), javaScriptEnabled: false })).newPage();
     await plain.goto(`${origin}/`);
     await plain.getByRole('heading', { name: 'All is well' }).waitFor();
@@ -277,7 +277,7 @@ try {
     await plain.goto(`${origin}/objects?bucket=holidays`);
     await plain.getByRole('link', { name: 'summer/' }).waitFor();
   });
-  await step('the search finds things, and the keys work', async () => {
+  await step('search and keyboard shortcuts work', async () => {
     await page.goto(`${origin}/`);
     await page.keyboard.press('?');
     await page.getByRole('dialog').getByText('close menus').waitFor();
@@ -288,12 +288,12 @@ try {
     await page.getByRole('heading', { name: 'notes.txt' }).waitFor();
   });
   let refused;
-  await step('a refused request is explained by its id', async () => {
+  await step('a denied request is explained by its id', async () => {
     refused = (await fetch(`${server.s3}/holidays/x`, { method: 'PUT', body: 'x' })).headers.get('x-amz-request-id');
     await page.goto(`${origin}/why?where=${refused}`);
     await reloadUntil(page, 'was refused: AccessDenied');
   });
-  await step('a copy is paused, and goes on', async () => {
+  await step('a replication job is paused and resumed', async () => {
     await page.goto(`${origin}/copies`);
     await reloadUntil(page, 'Pause');
     await page.getByRole('button', { name: 'Pause' }).click();
@@ -303,7 +303,7 @@ try {
     await page.getByText('Its process does that within seconds.').waitFor();
     await reloadUntil(page, 'Pause');
   });
-  await step('a path that a copy cannot take is skipped until it changes', async () => {
+  await step('a path that cannot be replicated is skipped until it changes', async () => {
     // A directory on a disk can only have one of the two.
     const folder = join(mkdtempSync(join(tmpdir(), 'kelp-clash-')), 'clash');
     mkdirSync(folder);
@@ -341,7 +341,7 @@ try {
     await page.goto(`${origin}/why?where=holidays/shut/new.txt`);
     await reloadUntil(page, 'no rule is read-only');
   });
-  await step('no finding of axe-core on any page, nothing too wide, no error in a script', async () => {
+  await step('no axe-core violations, overflow or script errors on any page', async () => {
     await (await looker(browser, { cookies: [], origins: [] }, origin, pictures, problems))('login', 'login');
     const look = await looker(browser, await context.storageState(), origin, pictures, problems);
     await page.goto(`${origin}/servers`);

@@ -1,4 +1,4 @@
-"""What the root user of an account does with its users, groups, roles and identity providers."""
+"""Tests how an account's root user manages users, groups, roles and identity providers."""
 import datetime
 import json
 

@@ -1,4 +1,4 @@
-"""What the users of one account do in another: both sides have to allow it."""
+"""Cross-account access: both accounts must allow it."""
 from world import ALL_OF_S3, each, eventually, holds, policy, refused, statement, trust
 
 
@@ -68,7 +68,7 @@ def root_users_of_others_are_strangers(world, way):
 
 
 def session(world):
-    """A session of a role of one account for a user of the other."""
+    """A role session in one account for a user of the other."""
     user, key = world.user('other')
     role = world.role('root', trust(user['Arn']))
     return role, world.assume(key, role)

@@ -1,4 +1,4 @@
-/* The time of day plus the seconds in a file, for programs that are started with this library (LD_PRELOAD). Waits are not touched. */
+/* LD_PRELOAD library that offsets the wall clock by the seconds in a file. Sleeps and timeouts are unaffected. */
 #define _GNU_SOURCE
 #include <fcntl.h>
 #include <stdint.h>

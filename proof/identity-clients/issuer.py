@@ -1,4 +1,4 @@
-"""An identity provider of two documents, which signs tokens with a key of its own. It needs nothing but Python."""
+"""A minimal identity provider that serves two documents and signs tokens with its own key. Pure Python."""
 import base64
 import hashlib
 import http.server

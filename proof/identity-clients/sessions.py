@@ -1,4 +1,4 @@
-"""Sessions of users and roles, and of those whom an identity provider knows."""
+"""Sessions for users, roles and web identities."""
 import time
 
 from world import EVERYTHING, each, holds, policy, refused, statement, trust
@@ -80,7 +80,7 @@ def others_of_the_account(world):
 
 
 class SignedOn:
-    """The identity provider, registered without client ids, and a role for its people."""
+    """Registers the identity provider without client ids, and a role for its users."""
 
     def __init__(self, world, document, actions='sts:AssumeRoleWithWebIdentity', condition=None, **more):
         self.world, self.iam = world, world.iam('iam')
@@ -140,7 +140,7 @@ def both_policies_must_allow(world, variant):
 
 
 def granted(world, bucket, effect, resource):
-    """Lets the bucket say something about the last role that was made, or about its session."""
+    """Sets a bucket policy for the most recently created role or its session."""
     role = 'Role-%d' % (next(world.numbers) - 1)
     world.s3('iam').put_bucket_policy(Bucket=bucket, Policy=policy(statement(
         effect, ['s3:GetObject', 's3:PutObject'], [S3 + bucket, S3 + bucket + '/*'], Principal={'AWS': resource % role})))
@@ -175,7 +175,7 @@ def a_bucket_shuts_out_a_session(world):
 
 
 def tagged(world, condition, trusted=None, **more):
-    """People with two departments, and a role with a condition for what it may do."""
+    """Users with two departments, and a role with conditional permissions."""
     document = policy(statement('Allow', 's3:*', S3 + '*', **({'Condition': condition} if condition else {})))
     return SignedOn(world, document, ['sts:AssumeRoleWithWebIdentity', 'sts:TagSession'],
                     trusted or {'StringEquals': {'aws:RequestTag/Department': 'Engineering'}}, **more)

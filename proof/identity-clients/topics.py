@@ -1,4 +1,4 @@
-"""Topics of SNS as targets of events."""
+"""SNS topics as event targets."""
 import json
 
 from world import holds, policy, refused, statement
@@ -19,7 +19,7 @@ def topics_are_kept(world):
     assert arn.startswith('arn:aws:sns:') and arn.endswith(':' + name) and arn in listed(sns)
     sns.set_topic_attributes(TopicArn=arn, AttributeName='Policy', AttributeValue='')
     assert json.loads(sns.get_topic_attributes(TopicArn=arn)['Attributes']['Policy'])['Statement']
-    # Terraform sets what is off anyway.
+    # Terraform explicitly sets options that are already off.
     sns.set_topic_attributes(TopicArn=arn, AttributeName='HTTPSuccessFeedbackSampleRate', AttributeValue='0')
     refused('InvalidParameter', sns.set_topic_attributes, TopicArn=arn, AttributeName='HTTPSuccessFeedbackSampleRate', AttributeValue='9')
     sns.delete_topic(TopicArn=arn)

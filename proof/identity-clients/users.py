@@ -1,4 +1,4 @@
-"""What users may do by policies of their own, which somebody outside of all accounts gives them."""
+"""Inline user policies, attached by a caller outside any account."""
 from world import ALL_OF_S3, EVERYTHING, holds, policy, refused, statement
 
 
@@ -7,7 +7,7 @@ def arn(bucket):
 
 
 class Own:
-    """Policies of the user alt, which are gone afterwards."""
+    """Temporary policies for the user alt."""
 
     def __init__(self, world, **documents):
         self.iam, self.documents = world.iam('iam'), documents

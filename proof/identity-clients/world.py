@@ -1,4 +1,4 @@
-"""A server with users, two accounts and an identity provider, and short ways to ask it."""
+"""A server with users, two accounts and an identity provider, plus request helpers."""
 import itertools
 import json
 import time
@@ -15,7 +15,7 @@ PATH = '/proof/'
 
 
 def holds(*names):
-    """Marks the check of a behaviour that tests of Ceph have, by their names."""
+    """Marks a check as covering the named Ceph tests."""
     def add(check):
         for name in names:
             BEHAVIOURS[name] = check
@@ -24,7 +24,7 @@ def holds(*names):
 
 
 def each(variants):
-    """The same for several tests that differ in one value."""
+    """Parameterized variant, for tests that differ in one value."""
     def add(check):
         for name, value in variants.items():
             BEHAVIOURS[name] = lambda world, value=value: check(world, value)
@@ -61,7 +61,7 @@ def refused(expected, call, **arguments):
 
 
 def eventually(call, **arguments):
-    """For what the tests themselves wait for: a few seconds at most."""
+    """Waits a few seconds at most, where the original tests also wait."""
     for rest in range(20, -1, -1):
         try:
             return call(**arguments)
@@ -79,12 +79,12 @@ class World:
         self.issuer = Issuer()
         self.numbers = itertools.count(int(time.time() * 10) % 10**7)
         self.clients = {}
-        # Who may make buckets may do everything in its own.
+        # A user who may create buckets has full access to them.
         own = self.iam('main').create_policy(PolicyName='own-buckets', PolicyDocument=policy(statement('Allow', 's3:CreateBucket', '*')))
         self.iam('main').attach_user_policy(UserName='alt', PolicyArn=own['Policy']['Arn'])
 
     def client(self, service, who):
-        """who: one of the users, or what CreateAccessKey or AssumeRole has answered."""
+        """who: one of the users, or a CreateAccessKey or AssumeRole response."""
         known = isinstance(who, str)
         if known and (service, who) in self.clients:
             return self.clients[service, who]
@@ -112,13 +112,13 @@ class World:
         return name
 
     def user(self, who, name=None):
-        """Makes a user below the path, and returns its record and a key."""
+        """Creates a user under the path and returns its record and an access key."""
         name = name or self.name('User')
         made = self.iam(who).create_user(UserName=name, Path=PATH)['User']
         return made, self.iam(who).create_access_key(UserName=name)['AccessKey']
 
     def role(self, who, trusted, document=None, **more):
-        """Makes a role, with a policy of its own if there is a document, and returns its record."""
+        """Creates a role, with an inline policy if a document is given, and returns its record."""
         made = self.iam(who).create_role(RoleName=self.name('Role'), AssumeRolePolicyDocument=trusted, **more)['Role']
         if document:
             self.iam(who).put_role_policy(RoleName=made['RoleName'], PolicyName='own', PolicyDocument=document)

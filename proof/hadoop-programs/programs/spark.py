@@ -1,4 +1,4 @@
-"""Spark with its tables, its event log and the checkpoints of a stream on a filer. Prints how long many small files take."""
+"""Runs Spark with tables, event log and streaming checkpoints on a filer. Prints the time taken for many small files."""
 import pathlib
 import sys
 import time
@@ -24,7 +24,7 @@ urllib.request.urlopen(urllib.request.Request(
     FILER.replace('seaweedfs', 'http') + '/events/', method='POST', headers={'Content-Length': '0'}), timeout=60).close()
 spark = (SparkSession.builder.master('local[2]').appName('kelp')
          .config('spark.driver.host', '127.0.0.1').config('spark.driver.bindAddress', '127.0.0.1').config('spark.ui.enabled', 'false')
-         # These three are those of docs/hadoop.md.
+         # These three settings come from docs/hadoop.md.
          .config('spark.jars', JAR)
          .config('spark.hadoop.fs.seaweedfs.impl', 'dev.kelpfs.hadoop.KelpFileSystem')
          .config('spark.hadoop.fs.AbstractFileSystem.seaweedfs.impl', 'dev.kelpfs.hadoop.KelpAbstractFileSystem')
@@ -32,7 +32,7 @@ spark = (SparkSession.builder.master('local[2]').appName('kelp')
          .config('spark.eventLog.enabled', 'true').config('spark.eventLog.dir', FILER + '/events')
          .config('spark.sql.shuffle.partitions', '2').getOrCreate())
 
-# Partitions: written, added to, overwritten alone and together.
+# Partitions: write, append, overwrite one, overwrite all.
 numbers = spark.range(40000).select('id', (functions.col('id') % 4).alias('g'), functions.rand(1).alias('value'))
 place = FILER + '/numbers'
 numbers.write.partitionBy('g').parquet(place)
@@ -49,7 +49,7 @@ spark.sql('insert into saved select id, 9, 0 from range(5)')
 expect('a saved table', spark.sql('select count(*) from saved').first()[0], 40005)
 spark.sql('drop table saved')
 
-# Each run takes only what is new, which the checkpoints know.
+# Each run processes only new input, tracked by the checkpoints.
 for run, rows in ((1, 10000), (2, 10000), (3, 20000)):
     if run == 3:
         numbers.where('g = 1').write.mode('append').partitionBy('g').parquet(place)

@@ -1,4 +1,4 @@
-"""Who may do what: access control lists, policies, URLs and forms that are signed in advance."""
+"""Access control: ACLs, policies, presigned URLs and POST forms."""
 import base64
 import datetime
 import hashlib

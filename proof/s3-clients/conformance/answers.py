@@ -1,4 +1,4 @@
-"""The answers to requests that are wrong in one part: signatures, dates, parameters of listings, documents."""
+"""Error responses to malformed requests: signatures, dates, listing parameters, documents."""
 import base64
 import datetime
 import hashlib
@@ -48,7 +48,7 @@ def documents():
 
 
 def dates():
-    """Every form of HTTP is allowed, and that of e-mail, which the examples of AWS have."""
+    """All HTTP date formats are accepted, as is the e-mail format used in the AWS examples."""
     made = bucket_with('k')
     now = datetime.datetime.now(datetime.timezone.utc)
     for form, status in (('%a, %d %b %Y %H:%M:%S GMT', 200), ('%a, %d %b %Y %H:%M:%S +0000', 200), ('%A, %d-%b-%y %H:%M:%S GMT', 200),
@@ -92,7 +92,7 @@ def variables_of_policies():
 
 
 def limits_of_retentions():
-    """The example of Amazon's page about object lock: nobody protects an object for more than 10 days."""
+    """The example from Amazon's object lock documentation: retention is capped at 10 days."""
     made = bucket(ObjectLockEnabledForBucket=True)
     main().put_object(Bucket=made, Key='k', Body=b'x')
     rule(made, {'Effect': 'Deny', 'Principal': '*', 'Action': 's3:PutObjectRetention', 'Resource': 'arn:aws:s3:::%s/*' % made,

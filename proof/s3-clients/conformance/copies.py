@@ -1,4 +1,4 @@
-"""Copies, and uploads in parts."""
+"""Object copy and multipart uploads."""
 import hashlib
 
 from world import bucket, bucket_with, main, other, refusal, same, send

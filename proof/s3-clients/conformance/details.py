@@ -1,4 +1,4 @@
-"""Details that clients meet less often: odd requests, forms with all their fields, checksums of uploads, restores, deletions under conditions."""
+"""Less common cases: unusual requests, forms with every field, upload checksums, restores, conditional deletes."""
 import base64
 import datetime
 import hashlib

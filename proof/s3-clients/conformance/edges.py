@@ -1,4 +1,4 @@
-"""The edges of what the API reference says: requests that few clients send, and what two users see of each other."""
+"""Edge cases of the API reference: rarely sent requests, and visibility between two users."""
 import base64
 import concurrent.futures
 import email.utils
@@ -21,7 +21,7 @@ def unknown_expectations():
 
 
 def chunks_without_length():
-    """Plain chunks of HTTP, of which the end is not known before."""
+    """Plain HTTP chunked encoding, with unknown length."""
     made = bucket()
     answer = send('PUT', '/%s/k' % made, {'X-Amz-Content-SHA256': 'UNSIGNED-PAYLOAD'}, b'3\r\nabc\r\n0\r\n\r\n',
                   late={'Transfer-Encoding': 'chunked', 'Content-Length': None}, length=False)

@@ -1,4 +1,4 @@
-"""Encryption on the server: with keys that the client sends, that the server keeps, and that have names."""
+"""Server-side encryption with customer-provided, server-managed and named keys."""
 import base64
 import hashlib
 

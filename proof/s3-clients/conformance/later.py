@@ -1,4 +1,4 @@
-"""What came to light later: checksums of completions, reads during writes, small reads again and again, settings that nobody made."""
+"""Cases found later: checksums on completion, reads during writes, repeated small reads, unset configuration."""
 import base64
 import datetime
 import hashlib
@@ -30,7 +30,7 @@ def keys_that_are_no_text():
 
 
 def reads_during_changes():
-    """Whoever has begun to read an object gets all of it, although it is replaced or deleted meanwhile."""
+    """A read in progress returns the whole object even if it is concurrently replaced or deleted."""
     made = bucket()
     for size in (MIB, 20 * MIB):
         for number, change in enumerate((lambda: main().put_object(Bucket=made, Key='k', Body=b'new'),
@@ -67,7 +67,7 @@ def checksums_of_completions():
 
 
 def bucket_keys():
-    """They have no effect here, but are returned to who asked for them."""
+    """They have no effect here, but are returned to the client that set them."""
     made = bucket()
     named = {'ServerSideEncryption': 'aws:kms', 'SSEKMSKeyId': 'k'}
     same(main().put_object(Bucket=made, Key='k', Body=b'x', BucketKeyEnabled=True, **named).get('BucketKeyEnabled'), True)

@@ -1,4 +1,4 @@
-"""Listings of objects: every parameter of both versions, and uploads in the same way."""
+"""Object listings with every V1 and V2 parameter, and multipart upload listings."""
 from world import bucket, bucket_with, main, nobody, other, refusal, same, send
 
 KEYS = ['a', 'a-b', 'a/', 'a/b', 'a/c/d', 'b', 'b0', 'c d', 'c+d', 'é/ü']

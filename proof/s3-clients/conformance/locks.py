@@ -1,4 +1,4 @@
-"""Object lock: retention, legal holds, and the default of a bucket."""
+"""Object lock: retention, legal holds, and bucket defaults."""
 import datetime
 
 from world import bucket, main, refusal, same, send

@@ -1,5 +1,5 @@
 """
-Asks an S3 gateway for what the API reference of Amazon S3 promises. Cases run beside each other.
+Checks an S3 gateway against the Amazon S3 API reference. Cases run concurrently.
 
 Usage: main.py [name of a case or file ...]; ../run starts a gateway for it. Exits with 1 if a case fails.
 """
@@ -28,7 +28,7 @@ import world
 
 
 def play(case):
-    """Returns what went wrong, and how much was checked."""
+    """Returns the failures and the number of checks."""
     before = world.checks()
     world.differences().clear()
     failures = []

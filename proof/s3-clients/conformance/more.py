@@ -1,4 +1,4 @@
-"""More of what clients rely on: encoded listings, policies about headers and tags, attributes that stay, forms with encryption, presigned CORS."""
+"""More client-visible behaviour: encoded listings, header and tag policies, preserved attributes, encrypted forms, presigned CORS."""
 import json
 import time
 import urllib.parse

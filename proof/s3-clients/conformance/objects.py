@@ -1,4 +1,4 @@
-"""Objects: contents, metadata, odd headers, ranges, conditions, deletion of many, and attributes."""
+"""Objects: contents, metadata, unusual headers, ranges, conditions, bulk deletes, and attributes."""
 import base64
 import datetime
 import hashlib

@@ -1,4 +1,4 @@
-"""Users without administrator's rights who own buckets and objects, and what others may do there."""
+"""Buckets and objects owned by non-admin users, and other users' access to them."""
 import json
 
 from world import OTHER_ID, bucket, main, name, nobody, other, own, refusal, same

@@ -1,4 +1,4 @@
-"""The permission that each operation requires, as the reference of actions says, and the names that callers have in policies."""
+"""The permission each operation requires according to the action reference, and how policies identify principals."""
 from access import rule, statement
 from world import OTHER_ID, bucket, main, other, refusal, same
 

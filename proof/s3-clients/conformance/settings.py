@@ -1,4 +1,4 @@
-"""Settings of buckets: tags, CORS, lifecycle rules, default encryption, and the tags of objects."""
+"""Bucket configuration (tags, CORS, lifecycle rules, default encryption) and object tags."""
 import datetime
 import time
 

@@ -1,4 +1,4 @@
-"""What the cases share: clients for a gateway, buckets of their own, and requests that no SDK would send."""
+"""Shared fixtures: gateway clients, per-case buckets, and raw requests that no SDK would send."""
 import hashlib
 import http.client
 import itertools
@@ -16,10 +16,10 @@ import botocore.exceptions
 
 ENDPOINT = os.environ['S3_ENDPOINT']
 MAIN = botocore.credentials.Credentials(os.environ['S3_MAIN_KEY'], os.environ['S3_MAIN_SECRET'])
-# A user that may do nothing by itself.
+# A user with no permissions.
 OTHER = botocore.credentials.Credentials(os.environ['S3_OTHER_KEY'], os.environ['S3_OTHER_SECRET'])
 OTHER_ID = os.environ['S3_OTHER_ID']
-# A user that may make buckets of its own, and nothing else.
+# A user that may only create its own buckets.
 OWN = botocore.credentials.Credentials(os.environ['S3_OWN_KEY'], os.environ['S3_OWN_SECRET'])
 
 _numbers = itertools.count()
@@ -87,7 +87,7 @@ def refusal(call, **arguments):
 
 
 def same(found, expected):
-    """Notes a difference. The case goes on, so that one run shows all of them."""
+    """Records a mismatch. The case continues, so one run reports all of them."""
     _local.checks = getattr(_local, 'checks', 0) + 1
     if found != expected:
         line = traceback.extract_stack(limit=2)[0].lineno
@@ -95,7 +95,7 @@ def same(found, expected):
 
 
 def differences():
-    """What was noted in this thread."""
+    """The results recorded by this thread."""
     if not hasattr(_local, 'differences'):
         _local.differences = []
     return _local.differences
@@ -119,7 +119,7 @@ class Answer:
 
 
 def signed(method, path, headers, body, credentials):
-    """The headers with a signature of version 4."""
+    """Returns the headers with a SigV4 signature."""
     request = botocore.awsrequest.AWSRequest(method=method, url=ENDPOINT + path, headers=headers, data=body)
     request.context['hash'] = request.headers.get('X-Amz-Content-SHA256') or hashlib.sha256(body).hexdigest()
     _Signer(credentials, 's3', 'us-east-1').add_auth(request)
@@ -128,7 +128,7 @@ def signed(method, path, headers, body, credentials):
 
 def send(method, path, headers=None, body=b'', credentials=MAIN, length=True, late=None):
     """
-    Sends a request as it is written.
+    Sends a raw request.
 
     length: whether Content-Length is sent; late: headers that are set after signing
     """

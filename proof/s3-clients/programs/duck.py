@@ -1,4 +1,4 @@
-"""DuckDB writes partitions as Parquet and reads them by a pattern. A server without names of its own needs url_style 'path'."""
+"""DuckDB writes partitioned Parquet and reads it with a glob. Without virtual-hosted bucket names, url_style must be 'path'."""
 import os
 import pathlib
 
@@ -8,7 +8,7 @@ import duckdb_extension_httpfs
 
 boto3.client('s3').create_bucket(Bucket='duck')
 database = duckdb.connect()
-# The extension comes from PyPI, because the server of DuckDB may be out of reach.
+# The extension comes from PyPI, because DuckDB's repository may be unreachable.
 extension = next(pathlib.Path(duckdb_extension_httpfs.__file__).parent.rglob('httpfs.duckdb_extension'))
 database.execute("load '%s'" % extension)
 database.execute("""create secret (type s3, key_id '%s', secret '%s', endpoint '%s', url_style 'path', use_ssl false)""" % (

@@ -1,4 +1,4 @@
-"""boto3 moves a folder's large file up and down in parts, at its defaults."""
+"""boto3 uploads and downloads a folder's large file in parts, with default settings."""
 import boto3
 
 s3 = boto3.client('s3')

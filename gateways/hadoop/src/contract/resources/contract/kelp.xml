@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- What the file system says of itself. Most tests of a feature are skipped unless it is named here. -->
+<!-- The capabilities the file system declares. Most tests of a feature are skipped unless it is listed here. -->
 <configuration>
   <property><name>fs.contract.is-case-sensitive</name><value>true</value></property>
   <property><name>fs.contract.supports-append</name><value>true</value></property>

@@ -44,7 +44,7 @@ def generator():
     answer = session.put(url, data=pieces, timeout=30)
     check(answer.status_code == 201, answer.text)
     read_back()
-    # A POST of bytes has no type here, and the answer says what to do.
+    # A raw POST has no content type here, and the response explains what to do.
     answer = session.post(url, data=content, timeout=30)
     check(answer.status_code == 400 and "a PUT may go without" in answer.json()["error"], answer.text)
 

@@ -227,7 +227,7 @@ class LauncherTest {
     void theFirstCommandRunsWhileCachesForLaterOnesAreMade() throws Exception {
         Path go = directory.resolve("go");
         Map<String, String> slow = Map.of("TRAINING_WAITS_FOR", go.toString());
-        assertThat(run(slow, "version").output()).contains("being made in the background", "arg version").doesNotContain("AOTCache");
+        assertThat(run(slow, "version").output()).contains("being created in the background", "arg version").doesNotContain("AOTCache");
         assertThat(run(slow, "version").output()).as("one process makes them").contains("arg version")
                 .doesNotContain("background", "AOTCache");
         Files.createFile(go);
@@ -312,7 +312,7 @@ class LauncherTest {
     void sourcesThatChangeWhileTheyAreBuiltAreBuiltAgain() throws Exception {
         Ended ended = run(Map.of("EDIT", "yes"), "version");
         assertThat(ended.code()).isZero();
-        assertThat(ended.output()).contains("the sources changed while they were built", "arg version");
+        assertThat(ended.output()).contains("the sources changed during the build", "arg version");
         assertThat(trace().stream().filter("built"::equals)).hasSize(2);
         assertThat(builds()).hasSize(1);
         assertThat(run(Map.of(), "version").output()).doesNotContain("building");
