@@ -23,10 +23,10 @@ final class IamRecords {
     }
 
     static Principal principal(dev.kelpfs.wire.iam.Identity user, Identity.Account account, @Nullable IamDetails details) {
-        boolean isKnown = details != null && !details.getId().isEmpty();
+        IamDetails known = details != null && !details.getId().isEmpty() ? details : null;
         boolean isAccount = !account.isSeparate() || AccountName.of(user.getName()).isRoot();
-        return Principal.ofUser(user.getName(), account, isKnown ? details.getPath() : "/",
-                isKnown ? details.getId() : isAccount ? account.id() : user.getName(), tags(user.getTagsList()));
+        return Principal.ofUser(user.getName(), account, known != null ? known.getPath() : "/",
+                known != null ? known.getId() : isAccount ? account.id() : user.getName(), tags(user.getTagsList()));
     }
 
     static Role role(

@@ -1,5 +1,7 @@
 package dev.kelpfs.identity;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
 import dev.kelpfs.identity.policy.Policy;
@@ -116,7 +118,7 @@ public final class Identities {
             if (name.isRoot()) attached.addAll(policies.named(List.of(BuiltInPolicies.PREFIX + "AdministratorAccess")));
             // Actions hold in the buckets of all accounts, policies not.
             Identity identity = Identity.of(each.getName(),
-                    isCommon ? IamRecords.account(each, each.getName(), false) : separate.get(name.account()),
+                    isCommon ? IamRecords.account(each, each.getName(), false) : requireNonNull(separate.get(name.account())),
                     isCommon ? each.getActionsList() : List.of()).with(attached);
             identity = identity.as(IamRecords.principal(each, identity.account(), all.userDetails().get(each.getName())));
             byName.put(identity.name(), identity);

@@ -82,7 +82,7 @@ public record S3Config(
      *     twice as long
      */
     public record Transfers(long uploadBytes, int uploads, Duration idle, Duration silence) {
-        public static final Transfers UNLIMITED = new Transfers(0, 0, Duration.ofSeconds(120));
+        public static final Transfers UNLIMITED = new Transfers(0, 0, Duration.ofMinutes(2));
 
         public Transfers(long uploadBytes, int uploads, Duration idle) {
             this(uploadBytes, uploads, idle, Duration.ofSeconds(10));

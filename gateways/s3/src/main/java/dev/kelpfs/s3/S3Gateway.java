@@ -1,5 +1,7 @@
 package dev.kelpfs.s3;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.kelpfs.http.BlockingHandler;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.RequestIds;
@@ -164,7 +166,7 @@ final class S3Gateway implements BlockingHandler {
         }
         S3Call call = new S3Call(
                 request, address, parameters, caller, isAnonymous, permissions, sender.payload(), body, early);
-        S3Handler handler = handlers.get(operation);
+        S3Handler handler = requireNonNull(handlers.get(operation));
         Optional<EventOrigin> origin = origin(exchange, operation, caller);
         return services.uploads.admit(request, () ->
                 origin.isPresent() ? origin.get().during(() -> handler.handle(call)) : handler.handle(call));

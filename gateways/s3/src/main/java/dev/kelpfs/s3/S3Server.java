@@ -1,6 +1,7 @@
 package dev.kelpfs.s3;
 
 import static java.util.Map.entry;
+import static java.util.Objects.requireNonNull;
 
 import dev.kelpfs.client.ClientOptions;
 import dev.kelpfs.client.ClusterReadiness;
@@ -152,7 +153,7 @@ public final class S3Server implements AutoCloseable {
         AtomicReference<Optional<TokenKey>> keys = new AtomicReference<>(Optional.empty());
         RemoteFileTree remote = RemoteFileTree.connect(
                 config.options().encryptsData() ? options.withEncryptedData() : options,
-                id -> keys.get().map(key -> key.sign(id.toString())).orElse(""));
+                id -> requireNonNull(keys.get()).map(key -> key.sign(id.toString())).orElse(""));
         FileTree tree = wrap(remote, config);
         try {
             StoredIdentities identities = StoredIdentities.open(tree, config.identities(), environment.clock(), environment.random());

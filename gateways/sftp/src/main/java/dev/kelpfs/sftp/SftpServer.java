@@ -1,5 +1,7 @@
 package dev.kelpfs.sftp;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.tls.ClientTls;
 import dev.kelpfs.core.token.ClusterKey;
@@ -44,6 +46,7 @@ import org.apache.sshd.server.auth.UserAuthFactory;
 import org.apache.sshd.server.auth.password.UserAuthPasswordFactory;
 import org.apache.sshd.server.auth.pubkey.UserAuthPublicKeyFactory;
 import org.apache.sshd.sftp.SftpModuleProperties;
+import org.jspecify.annotations.Nullable;
 
 /** Starts SFTP servers, which also serve {@code scp}. */
 public final class SftpServer {
@@ -73,7 +76,8 @@ public final class SftpServer {
         // The keys are known when the server is made, which needs the files.
         AtomicReference<Optional<TokenKey>> keys = new AtomicReference<>(Optional.empty());
         RemoteFileTree remote = RemoteFileTree.connect(
-                FilerClientOptions.of(filers).withTls(tls).forServer(), id -> keys.get().map(key -> key.sign(id.toString())).orElse(""));
+                FilerClientOptions.of(filers).withTls(tls).forServer(),
+                id -> requireNonNull(keys.get()).map(key -> key.sign(id.toString())).orElse(""));
         return Server.start(KIND, config.server(), environment, server -> {
             server.addPart(remote);
             keys.set(Optional.of(server.access().volumeReads()));
@@ -102,7 +106,7 @@ public final class SftpServer {
         ssh.setCommandFactory(new ScpCommandFactory.Builder().withFileOpener(new CompleteUploads()).build());
         ssh.setFileSystemFactory(new FileSystemFactory() {
             @Override
-            public Path getUserHomeDir(SessionContext session) {
+            public @Nullable Path getUserHomeDir(SessionContext session) {
                 return null;
             }
 

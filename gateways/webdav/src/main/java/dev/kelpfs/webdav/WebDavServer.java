@@ -1,5 +1,7 @@
 package dev.kelpfs.webdav;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.kelpfs.content.RangeResponses;
 import dev.kelpfs.content.RangeRules;
 import dev.kelpfs.core.ServerAddress;
@@ -58,7 +60,8 @@ public final class WebDavServer {
         // The keys are known when the server is made, which needs the files.
         AtomicReference<Optional<TokenKey>> keys = new AtomicReference<>(Optional.empty());
         RemoteFileTree remote = RemoteFileTree.connect(
-                FilerClientOptions.of(filers).withTls(tls).forServer(), id -> keys.get().map(key -> key.sign(id.toString())).orElse(""));
+                FilerClientOptions.of(filers).withTls(tls).forServer(),
+                id -> requireNonNull(keys.get()).map(key -> key.sign(id.toString())).orElse(""));
         try {
             StoredIdentities identities = StoredIdentities.open(remote, config.identities(), environment.clock(), environment.random());
             return Server.start(KIND, config.server(), environment, server -> {

@@ -3,6 +3,7 @@ package dev.kelpfs.embedded;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The servers of this JVM, which are asked in words: {@code dev.kelpfs.cluster.ClusterControl} says which. They are loaded at the first
@@ -14,7 +15,7 @@ final class Servers {
 
     private static final Object LOCK = new Object();
     /** Null until the first use; guarded by LOCK. */
-    private static Function<List<String>, Map<String, String>> control;
+    private static @Nullable Function<List<String>, Map<String, String>> control;
 
     private Servers() {}
 

@@ -1,5 +1,7 @@
 package dev.kelpfs.junit;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.kelpfs.embedded.EmbeddedKelp;
 import dev.kelpfs.embedded.Faults;
 import java.net.URI;
@@ -141,7 +143,7 @@ public final class KelpServer implements BeforeAllCallback, AfterAllCallback, Be
     @Override
     public synchronized Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         if (type(parameter).equals(DIRECTORY)) return directory();
-        return clients.computeIfAbsent(type(parameter), type -> CLIENTS.get(type).apply(kelp()));
+        return clients.computeIfAbsent(type(parameter), type -> requireNonNull(CLIENTS.get(type)).apply(kelp()));
     }
 
     /** The first bucket, or all files if there is none. */

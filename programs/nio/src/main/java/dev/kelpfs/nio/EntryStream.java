@@ -11,6 +11,7 @@ import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
 /** The entries of a directory, in the order of their names, read page by page. For one thread. */
+@SuppressWarnings("IterableAndIterator") // A DirectoryStream is iterated only once, which iterator() enforces.
 final class EntryStream implements DirectoryStream<Path>, Iterator<Path> {
     private static final int PAGE = 1000;
 

@@ -188,15 +188,14 @@ final class FilerRequests {
     }
 
     private static EntryOutcome accepted(String path, EntryOutcome outcome) throws IOException {
-        switch (outcome.getRefusal()) {
-            case ENTRY_ACCEPTED: return outcome;
-            case ENTRY_NOT_FOUND: throw new NoSuchFileException(path, null, outcome.getReason());
-            case ENTRY_EXISTS:
-            case ENTRY_IS_DIRECTORY: throw new FileAlreadyExistsException(path, null, outcome.getReason());
-            case ENTRY_IS_FILE: throw new NotDirectoryException(path);
-            case ENTRY_NOT_EMPTY: throw new DirectoryNotEmptyException(path);
-            default: throw new FileSystemException(path, null, outcome.getReason());
-        }
+        return switch (outcome.getRefusal()) {
+            case ENTRY_ACCEPTED -> outcome;
+            case ENTRY_NOT_FOUND -> throw new NoSuchFileException(path, null, outcome.getReason());
+            case ENTRY_EXISTS, ENTRY_IS_DIRECTORY -> throw new FileAlreadyExistsException(path, null, outcome.getReason());
+            case ENTRY_IS_FILE -> throw new NotDirectoryException(path);
+            case ENTRY_NOT_EMPTY -> throw new DirectoryNotEmptyException(path);
+            default -> throw new FileSystemException(path, null, outcome.getReason());
+        };
     }
 
     private static IOException translated(String path, FilerException failed) {

@@ -1,5 +1,7 @@
 package dev.kelpfs.testkit;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -46,7 +48,7 @@ public final class CoveringArray {
                 if (covered > most) best = row;
                 most = Math.max(most, covered);
             }
-            int[] chosen = best;
+            int[] chosen = requireNonNull(best);
             rows.add(chosen);
             for (Iterator<Pair> all = missing.iterator(); all.hasNext(); ) if (all.next().isIn(chosen)) all.remove();
         }

@@ -1,5 +1,7 @@
 package dev.kelpfs.cli;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.Signals;
@@ -121,7 +123,7 @@ public final class AotCacheTraining {
         try {
             for (int port : masters.keySet()) new AotTrainingClient(port).run();
             int leader = new AotTrainingClient(masters.keySet().iterator().next()).leaderPort();
-            members.remove(leader).stop();
+            requireNonNull(members.remove(leader)).stop();
             for (int port : members.keySet()) new AotTrainingClient(port).run();
         } finally {
             for (Running member : members.values()) member.stop();

@@ -118,6 +118,7 @@ final class AotTrainingClient {
         if (number % 2 == 0) {
             volume.call("PUT", "/" + id, "Content-Type: application/octet-stream\r\n", content);
         } else {
+            @SuppressWarnings("StringConcatToTextBlock") // Explicit CRLF line endings are clearer in a plain literal.
             String head = "--b\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.txt\"\r\n"
                     + "Content-Type: text/plain\r\n\r\n";
             volume.call("POST", "/" + id, "Content-Type: multipart/form-data; boundary=b\r\n", head + content + "\r\n--b--\r\n");

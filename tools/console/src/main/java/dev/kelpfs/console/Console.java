@@ -74,7 +74,7 @@ final class Console implements BlockingHandler {
                     <p class="problem" role="alert">Your identity provider has to say that you are still logged in, and cannot be asked:
                     {}</p>
                     <p>Try again, or <a href="{}">log in with an access key</a>.</p>
-                    """, silent.getMessage(), "./" + upFrom(path) + LoginPages.PATH));
+                    """, String.valueOf(silent.getMessage()), "./" + upFrom(path) + LoginPages.PATH));
         }
         if (session.isEmpty()) {
             if (request.isRead() && !wantsData(request)) return Visit.goOn(upFrom(path) + LoginPages.PATH);

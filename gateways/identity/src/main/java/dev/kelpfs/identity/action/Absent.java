@@ -16,6 +16,7 @@ final class Absent {
         answer.texts(element, List.of()).text("IsTruncated", false);
     }
 
+    @SuppressWarnings("DoNotCallSuggester") // A request handler whose only response is an error.
     static void loginProfile(Call call, ResponseDocument answer) {
         throw IamError.NO_SUCH_ENTITY.failure("there are no passwords here, so " + Users.name(call) + " has no login profile");
     }

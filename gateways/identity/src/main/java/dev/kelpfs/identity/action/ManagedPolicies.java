@@ -158,9 +158,18 @@ final class ManagedPolicies {
     /** The names of all policies that somebody has. */
     private List<String> attached() throws IOException {
         List<String> names = new ArrayList<>();
-        files.list(RecordKind.USERS, "", user -> names.addAll(user.record().getPolicyNamesList()) || true);
-        files.list(RecordKind.GROUPS, "", group -> names.addAll(group.record().getPolicyNamesList()) || true);
-        files.list(RecordKind.ROLES, "", role -> names.addAll(role.record().getPolicyNamesList()) || true);
+        files.list(RecordKind.USERS, "", user -> {
+            names.addAll(user.record().getPolicyNamesList());
+            return true;
+        });
+        files.list(RecordKind.GROUPS, "", group -> {
+            names.addAll(group.record().getPolicyNamesList());
+            return true;
+        });
+        files.list(RecordKind.ROLES, "", role -> {
+            names.addAll(role.record().getPolicyNamesList());
+            return true;
+        });
         return names;
     }
 

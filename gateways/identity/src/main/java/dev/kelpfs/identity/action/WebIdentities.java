@@ -80,9 +80,9 @@ final class WebIdentities {
             });
         } catch (TokenException refused) {
             throw switch (refused.problem()) {
-                case INVALID -> IamError.INVALID_IDENTITY_TOKEN.failure(refused.getMessage());
-                case EXPIRED -> IamError.EXPIRED_IDENTITY_TOKEN.failure(refused.getMessage());
-                case NO_KEYS -> IamError.PROVIDER_UNREACHABLE.failure(refused.getMessage());
+                case INVALID -> IamError.INVALID_IDENTITY_TOKEN.failure(String.valueOf(refused.getMessage()));
+                case EXPIRED -> IamError.EXPIRED_IDENTITY_TOKEN.failure(String.valueOf(refused.getMessage()));
+                case NO_KEYS -> IamError.PROVIDER_UNREACHABLE.failure(String.valueOf(refused.getMessage()));
             };
         } catch (UncheckedIOException unreachable) {
             throw unreachable.getCause();

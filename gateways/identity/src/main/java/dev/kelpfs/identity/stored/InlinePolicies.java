@@ -1,5 +1,7 @@
 package dev.kelpfs.identity.stored;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Struct;
 import com.google.protobuf.Value;
@@ -37,7 +39,7 @@ public enum InlinePolicies {
 
     /** The documents of a user or group, by their names. */
     public Map<String, String> of(IamFiles.Transaction transaction, String holder) throws IOException {
-        return of(transaction, List.of(holder)).get(holder);
+        return requireNonNull(of(transaction, List.of(holder)).get(holder));
     }
 
     /** The documents of each of these users or groups. The file is read once. */

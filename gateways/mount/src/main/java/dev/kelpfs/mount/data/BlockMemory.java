@@ -29,6 +29,7 @@ final class BlockMemory {
     }
 
     /** @return a block that the caller holds; null if all are in use */
+    @SuppressWarnings("MustBeClosedChecker") // The arena outlives this call: its Space owns it.
     synchronized @Nullable Block tryTake() {
         if (used == mostBlocks) return null;
         Space space = free.poll();

@@ -134,7 +134,7 @@ public final class Freshness {
         byOthers.add(node.id(), ticker.nanos());
     }
 
-    void follow(boolean now) {
+    synchronized void follow(boolean now) {
         if (now) epoch++;
         isFollowing = now;
     }

@@ -114,7 +114,7 @@ public final class OpenInode {
             upload(dirty.all(), false);
             dirty.clear();
             awaitUploads(mount.nodes().path(node).orElse("/"), false);
-            return null;
+            return true;
         });
     }
 
@@ -234,7 +234,9 @@ public final class OpenInode {
         Entry known = stored;
         if (known != null) return known;
         long cut = pending != null && pending.hasCutTo() ? pending.getCutTo() : Long.MAX_VALUE;
-        return stored = cut == Long.MAX_VALUE && added.isEmpty() ? entry : ChangedChunks.apply(entry, cut, added);
+        Entry computed = cut == Long.MAX_VALUE && added.isEmpty() ? entry : ChangedChunks.apply(entry, cut, added);
+        stored = computed;
+        return computed;
     }
 
     private void takeStoredUploads() {

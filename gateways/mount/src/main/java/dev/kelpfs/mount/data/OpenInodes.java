@@ -1,5 +1,7 @@
 package dev.kelpfs.mount.data;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.kelpfs.mount.filer.Failures;
 import dev.kelpfs.mount.kernel.Errno;
 import dev.kelpfs.mount.kernel.MustWaitException;
@@ -82,7 +84,7 @@ public final class OpenInodes {
     public void adopt(Inode node, Entry entry) {
         open(node, entry);
         synchronized (files) {
-            files.get(node.id()).isAdopted = true;
+            requireNonNull(files.get(node.id())).isAdopted = true;
         }
     }
 

@@ -116,7 +116,10 @@ final class ReadAhead {
     private @Nullable Block start(ChunksByPlace content, long size, long index) {
         Block known = blocks.get(index);
         if (known != null && !known.hasFailed()) return known;
-        if (known != null) blocks.remove(index).release();
+        if (known != null) {
+            blocks.remove(index);
+            known.release();
+        }
         Block started = memory.tryTake();
         if (started == null) return null;
         long from = index * BLOCK_BYTES;

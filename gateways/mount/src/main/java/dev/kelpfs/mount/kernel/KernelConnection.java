@@ -129,7 +129,7 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
     }
 
     /** @return null when the directory is unmounted */
-    private FuseRequest receive(Buffer in) {
+    private @Nullable FuseRequest receive(Buffer in) {
         while (true) {
             long length = SystemCalls.call(SystemCalls.READ, in.state, device, in.memory.address(), in.memory.byteSize(), 0, 0);
             if (length >= FuseRequest.HEADER_BYTES) return new FuseRequest(in.bytes.slice(0, (int) length));

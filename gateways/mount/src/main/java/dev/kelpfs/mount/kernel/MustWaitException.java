@@ -3,6 +3,7 @@ package dev.kelpfs.mount.kernel;
 /** A request must wait for a server or a lock, so that the thread which receives requests cannot handle it. */
 public final class MustWaitException extends RuntimeException {
     private static final long serialVersionUID = 1L;
+    @SuppressWarnings("StaticAssignmentOfThrowable") // Immutable and stackless; shared to avoid allocation on a hot path.
     private static final MustWaitException INSTANCE = new MustWaitException();
 
     private MustWaitException() {

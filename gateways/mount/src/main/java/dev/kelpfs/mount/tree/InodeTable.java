@@ -1,6 +1,7 @@
 package dev.kelpfs.mount.tree;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import dev.kelpfs.mount.kernel.FileAttributes;
 import dev.kelpfs.mount.kernel.StaleNodeException;
@@ -23,8 +24,8 @@ public final class InodeTable {
     private static final int FIRST_PLACES = 1 << 10;
 
     private final Inode root;
-    private Inode @Nullable [] byId = new Inode[FIRST_PLACES];
-    private Link @Nullable [] byName = new Link[FIRST_PLACES];
+    private @Nullable Inode[] byId = new Inode[FIRST_PLACES];
+    private @Nullable Link[] byName = new Link[FIRST_PLACES];
     /** Files with several names, by inode. */
     private final Map<Long, Inode> linked = new HashMap<>();
     /** Their names but for the first one. */
@@ -91,8 +92,8 @@ public final class InodeTable {
     public synchronized List<KnownNode> takeUnrecorded() {
         List<KnownNode> taken = new ArrayList<>(unrecorded.size());
         for (Inode node : unrecorded) {
-            boolean isLost = node.parent == null || node.lookups <= 0 && node.children == 0;
-            taken.add(isLost ? KnownNode.lost(node.id) : new KnownNode(node.id, node.parent.id, node.name(), node.attributes()));
+            Inode parent = node.lookups <= 0 && node.children == 0 ? null : node.parent;
+            taken.add(parent == null ? KnownNode.lost(node.id) : new KnownNode(node.id, parent.id, node.name(), node.attributes()));
         }
         unrecorded.clear();
         return taken;
@@ -177,7 +178,7 @@ public final class InodeTable {
 
     /** The same if others have done it: late news must not take a name from another file. @param inode of the file */
     public synchronized void removeFile(Inode directory, String name, long inode) {
-        if (has(directory, name, inode)) displace(link(directory, name));
+        if (has(directory, name, inode)) displace(requireNonNull(link(directory, name)));
     }
 
     /** Whether a file has lost its name to another one, and is still in use. */
@@ -192,15 +193,14 @@ public final class InodeTable {
 
     /** A file was moved by others. Its node goes with it. */
     public synchronized void moveFile(Inode from, String name, Inode to, String newName, long inode) {
-        Link found = link(to, newName);
-        boolean isFoundThere = has(to, newName, inode);
+        Link found = has(to, newName, inode) ? link(to, newName) : null;
         Inode left = displaced.remove(inode);
         if (has(from, name, inode)) {
             // The kernel has found it at its new place, and got another node. That keeps its path, but is not found by it any more.
-            if (isFoundThere && found.node() != link(from, name).node()) detachFromName(found);
+            if (found != null && found.node() != requireNonNull(link(from, name)).node()) detachFromName(found);
             move(from, name, to, newName);
         } else if (left != null && left.parent == null) {
-            if (isFoundThere) detachFromName(found);
+            if (found != null) detachFromName(found);
             else remove(to, newName);
             left.parent = to;
             left.rename(newName.getBytes(UTF_8));
@@ -277,7 +277,7 @@ public final class InodeTable {
     private void dropIfUnused(Inode node) {
         if (node.lookups > 0 || node.children > 0 || node == root) return;
         for (Link.Further other : List.copyOf(further.getOrDefault(node, List.of()))) {
-            other.parent.setComplete(false);
+            requireNonNull(other.parent).setComplete(false);
             detach(other);
         }
         if (node.parent != null) {
@@ -308,13 +308,13 @@ public final class InodeTable {
         int place = place(link);
         link.nextByName = byName[place];
         byName[place] = link;
-        link.parent.children++;
+        requireNonNull(link.parent).children++;
         if (link instanceof Inode node && node.attributes().isDirectory()) unrecorded.add(node);
     }
 
     /** Takes a name from its file. */
     private void detach(Link link) {
-        Inode directory = link.parent;
+        Inode directory = requireNonNull(link.parent);
         detachFromName(link);
         link.parent = null;
         if (link instanceof Inode node && node.attributes().isDirectory()) unrecorded.add(node);
@@ -348,8 +348,8 @@ public final class InodeTable {
     }
 
     private void grow() {
-        Inode[] nodes = byId;
-        Link[] links = byName;
+        @Nullable Inode[] nodes = byId;
+        @Nullable Link[] links = byName;
         byId = new Inode[nodes.length * 2];
         byName = new Link[links.length * 2];
         for (Inode first : nodes) {
@@ -377,7 +377,7 @@ public final class InodeTable {
     }
 
     private int place(Link link) {
-        return place(link.parent, link.packed, link.packed[0]);
+        return place(requireNonNull(link.parent), link.packed, link.packed[0]);
     }
 
     /** @param start where the name begins, which reaches to the end */

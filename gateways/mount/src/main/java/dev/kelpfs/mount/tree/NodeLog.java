@@ -1,6 +1,7 @@
 package dev.kelpfs.mount.tree;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.DiskFile;
@@ -65,7 +66,7 @@ public final class NodeLog implements AutoCloseable {
 
     /** Begins a new log. */
     public static NodeLog create(Disk disk, Path path) throws IOException {
-        disk.createPrivateDirectory(path.getParent());
+        disk.createPrivateDirectory(requireNonNull(path.getParent()));
         disk.delete(path);
         return new NodeLog(disk.open(path, Disk.Open.CREATE_NEW));
     }

@@ -1,5 +1,7 @@
 package dev.kelpfs.s3.event;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.protobuf.ByteString;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
@@ -84,12 +86,13 @@ public final class ObjectChanges {
         for (String key : keys) {
             StoredObject old = before.objects.get(key);
             StoredObject now = after.objects.get(key);
+            StoredObject latest = requireNonNull(now == null ? old : now);
             Optional<EventOrigin> cause = now == null && origin.isEmpty()
                     ? before.origin.filter(found -> noted.equals(id(bucket, key, Optional.of(found)))) : origin;
             String id = id(bucket, key, cause);
             Optional<EventType> type;
             if (now == null) {
-                boolean isReplaced = id.equals(marked) && isNullVersion(old);
+                boolean isReplaced = id.equals(marked) && isNullVersion(latest);
                 type = isReplaced ? Optional.empty() : removal(cause);
             } else if (old == null || isWritten(old, now, origin)) {
                 type = Optional.of(creation(now, origin));
@@ -98,7 +101,7 @@ public final class ObjectChanges {
                 type = attributes(old.entry(), now.entry(), origin);
                 noted = id;
             }
-            type.ifPresent(found -> events.add(new ObjectEvent(found, bucket, now == null ? old : now, nanos, cause)));
+            type.ifPresent(found -> events.add(new ObjectEvent(found, bucket, latest, nanos, cause)));
         }
         return events;
     }

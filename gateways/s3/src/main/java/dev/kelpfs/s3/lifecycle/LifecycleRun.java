@@ -30,14 +30,12 @@ public final class LifecycleRun {
 
     private final ObjectTree objects;
     private final UnfinishedUploads uploads;
-    private final InstantSource clock;
     private final Duration day;
 
     /** @param day how long one is for the rules */
     public LifecycleRun(ObjectTree objects, InstantSource clock, Duration day) {
         this.objects = objects;
         this.uploads = new UnfinishedUploads(objects);
-        this.clock = clock;
         this.day = day;
     }
 

@@ -42,7 +42,8 @@ public record ObjectLock(Optional<Retention> retention, Optional<Boolean> hold) 
         retention.ifPresent(each -> {
             attributes.put(MODE, ByteString.copyFromUtf8(each.mode().name()));
             // The attribute has whole seconds. Rounding down would end the protection early.
-            long seconds = each.until().getEpochSecond() + (each.until().getNano() > 0 ? 1 : 0);
+            Instant until = each.until();
+            long seconds = until.getEpochSecond() + (until.getNano() > 0 ? 1 : 0);
             attributes.put(UNTIL, ByteString.copyFromUtf8(Long.toString(seconds)));
         });
         hold.ifPresent(isOn -> attributes.put(HOLD, ByteString.copyFromUtf8(isOn ? "ON" : "OFF")));

@@ -1,5 +1,7 @@
 package dev.kelpfs.s3.monitoring;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.filesystem.MemoryReads.WouldWaitException;
 import dev.kelpfs.http.Request;
@@ -84,7 +86,7 @@ public final class Monitor {
     /** Runs the handling of a request, and counts and logs it. */
     public Response observe(RequestContext exchange, Handling handling, Failures failures) throws Exception {
         long start = ticker.nanos();
-        GaugeDataPoint alike = running.get(method(exchange));
+        GaugeDataPoint alike = requireNonNull(running.get(method(exchange)));
         alike.inc();
         try {
             Response response = handling.run();

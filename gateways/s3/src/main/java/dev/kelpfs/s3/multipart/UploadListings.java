@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /** ListParts and ListMultipartUploads. Safe for all threads. */
@@ -70,7 +71,7 @@ public final class UploadListings {
         objects.requireBucket(call.bucket());
         KeyEncoding names = KeyEncoding.of(call.parameters());
         int most = Numbers.limit(call.parameters(), "max-uploads", MAX_PAGE);
-        TreeMap<Listed, Entry> found = find(call, most);
+        NavigableMap<Listed, Entry> found = find(call, most);
         boolean isTruncated = found.size() > most;
         if (isTruncated) found.pollLastEntry();
         XmlWriter xml = XmlWriter.document("ListMultipartUploadsResult")
@@ -99,11 +100,11 @@ public final class UploadListings {
      * Finds the first uploads after the marker, and one more if there is one. They are stored in the order of their
      * ids, so all of them are read.
      */
-    private TreeMap<Listed, Entry> find(S3Call call, int most) throws IOException {
+    private NavigableMap<Listed, Entry> find(S3Call call, int most) throws IOException {
         String prefix = call.parameter("prefix");
         String delimiter = call.parameter("delimiter");
         Listed marker = new Listed(call.parameter("key-marker"), call.parameter("upload-id-marker"));
-        TreeMap<Listed, Entry> found = new TreeMap<>(ORDER);
+        NavigableMap<Listed, Entry> found = new TreeMap<>(ORDER);
         objects.files().list(uploads.directory(call.bucket()), NameRange.ALL, entry -> {
             String key = MultipartUploads.key(entry);
             boolean isUpload = EntryMode.isDirectory(entry) && !key.isEmpty();

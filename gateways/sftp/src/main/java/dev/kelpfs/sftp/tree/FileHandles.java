@@ -1,5 +1,7 @@
 package dev.kelpfs.sftp.tree;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.open.OpenFile;
@@ -227,7 +229,7 @@ final class FileHandles {
     private void moved(EntryPath from, EntryPath to) {
         for (EntryPath path : List.copyOf(byPath.keySet())) {
             if (!path.equals(from) && !path.isBelow(from)) continue;
-            Shared shared = byPath.remove(path);
+            Shared shared = requireNonNull(byPath.remove(path));
             shared.file.moved(path.moved(from, to));
             byPath.put(shared.file.path(), shared);
         }

@@ -1,5 +1,7 @@
 package dev.kelpfs.sync.broker;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.kelpfs.sync.notify.MessageQueue;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -53,7 +55,7 @@ final class BrokerQueue implements MessageQueue {
         } catch (TimeoutException silent) {
             throw new IOException(hosts + " does not answer", silent);
         } catch (ExecutionException away) {
-            throw new IOException(hosts + " cannot be reached: " + away.getCause().getMessage(), away);
+            throw new IOException(hosts + " cannot be reached: " + requireNonNull(away.getCause()).getMessage(), away);
         }
     }
 

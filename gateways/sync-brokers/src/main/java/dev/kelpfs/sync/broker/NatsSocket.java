@@ -1,11 +1,14 @@
 package dev.kelpfs.sync.broker;
 
+import static java.util.Objects.requireNonNull;
+
 import io.nats.client.Options;
 import io.nats.client.impl.SocketDataPort;
 import java.io.IOException;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A socket whose certificate must be the one of the host. The client for NATS accepts those of all hosts. It makes this by its name, so the
@@ -13,7 +16,7 @@ import javax.net.ssl.SSLSocket;
  */
 public final class NatsSocket extends SocketDataPort {
     /** Set before anything else is called. */
-    private SSLContext context;
+    private @Nullable SSLContext context;
 
     @Override
     public void afterConstruct(Options options) {
@@ -23,7 +26,7 @@ public final class NatsSocket extends SocketDataPort {
 
     @Override
     public void upgradeToSecure() throws IOException {
-        SSLSocket secure = (SSLSocket) context.getSocketFactory().createSocket(socket, host, port, true);
+        SSLSocket secure = (SSLSocket) requireNonNull(context).getSocketFactory().createSocket(socket, host, port, true);
         SSLParameters parameters = secure.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         secure.setSSLParameters(parameters);

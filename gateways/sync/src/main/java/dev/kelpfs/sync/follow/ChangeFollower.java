@@ -244,7 +244,8 @@ public final class ChangeFollower implements Follower, AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
-        if (stream instanceof ChangeStream open) open.close();
+        ChangeStream open = stream;
+        if (open != null) open.close();
         threads.shutdownNow();
         try {
             if (!threads.awaitTermination(10, TimeUnit.SECONDS)) LOG.warn("{}: some changes are still being applied", options.name());

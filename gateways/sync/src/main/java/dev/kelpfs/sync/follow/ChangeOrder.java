@@ -55,13 +55,15 @@ final class ChangeOrder {
         Step step = new Step(change, kind, kib);
         Set<Step> before = new HashSet<>();
         for (String path : change.paths()) {
-            if (latest.get(path) instanceof Step same) {
+            Step same = latest.get(path);
+            if (same != null) {
                 before.add(same);
                 // If the unfinished step before it blocks changes below the path, this one does too.
                 step.holdsBelow |= same.holdsBelow;
             }
             for (int slash = path.lastIndexOf('/'); slash > 0; slash = path.lastIndexOf('/', slash - 1)) {
-                if (latest.get(path.substring(0, slash)) instanceof Step above && above.holdsBelow) before.add(above);
+                Step above = latest.get(path.substring(0, slash));
+                if (above != null && above.holdsBelow) before.add(above);
             }
             // '0' is the character after '/'.
             if (change.isOfDirectory()) before.addAll(latest.subMap(path + "/", path + "0").values());

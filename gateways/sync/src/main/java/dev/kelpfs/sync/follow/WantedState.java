@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -65,7 +66,7 @@ public record WantedState(boolean isPaused, Instant retried, Map<String, Instant
 
     /** The paths that somebody wants to be skipped since an earlier state. */
     public List<String> skippedSince(WantedState before) {
-        return skipped.keySet().stream().filter(path -> !skipped.get(path).equals(before.skipped.get(path))).toList();
+        return skipped.keySet().stream().filter(path -> !Objects.equals(skipped.get(path), before.skipped.get(path))).toList();
     }
 
     /** Reads its content. What is no JSON counts as nothing wanted. */

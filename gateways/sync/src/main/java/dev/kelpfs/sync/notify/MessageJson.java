@@ -3,7 +3,6 @@ package dev.kelpfs.sync.notify;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor.Type;
 import com.google.protobuf.Message;
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.core.json.JsonText;
@@ -39,8 +38,10 @@ final class MessageJson {
             case ByteString bytes -> JsonText.quote(Base64.getEncoder().encodeToString(bytes.toByteArray()));
             case String text -> JsonText.quote(text);
             case EnumValueDescriptor choice -> String.valueOf(choice.getNumber());
-            case Integer number when field.getType() == Type.UINT32 || field.getType() == Type.FIXED32 -> Integer.toUnsignedString(number);
-            case Long number when field.getType() == Type.UINT64 || field.getType() == Type.FIXED64 -> Long.toUnsignedString(number);
+            case Integer number when field.getType() == FieldDescriptor.Type.UINT32 || field.getType() == FieldDescriptor.Type.FIXED32 ->
+                    Integer.toUnsignedString(number);
+            case Long number when field.getType() == FieldDescriptor.Type.UINT64 || field.getType() == FieldDescriptor.Type.FIXED64 ->
+                    Long.toUnsignedString(number);
             default -> String.valueOf(value);
         };
     }

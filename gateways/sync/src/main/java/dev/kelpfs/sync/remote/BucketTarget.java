@@ -79,10 +79,10 @@ final class BucketTarget implements ChangeTarget {
         if (change.before().isPresent() && hasLostBucket(change, change.before().get().path())) {
             String path = change.before().get().path();
             RemoteStorageLocation location = mounts.now().all().get(path);
-            if (change.isRename() && isBucket(change.after().orElseThrow().path())) {
+            if (location != null && change.isRename() && isBucket(change.after().orElseThrow().path())) {
                 // The remote bucket keeps its name, so no object has to move.
                 mounts.mount(change.after().get().path(), location, origin(change), clock.instant());
-            } else {
+            } else if (location != null) {
                 LOG.info("{} was deleted; its remote bucket {} at {} stays", path, location.getBucket(), location.getName());
             }
             mounts.unmount(path, clock.instant());

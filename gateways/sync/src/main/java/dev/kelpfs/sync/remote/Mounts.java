@@ -111,7 +111,10 @@ final class Mounts implements AutoCloseable {
         RemoteConf definition = RemoteConf.parseFrom(file.get().getContent());
         synchronized (this) {
             RemoteStorage known = open.get(definition);
-            if (known == null) open.put(definition, known = RemoteStorages.open(definition, EndpointPolicy.ANY));
+            if (known == null) {
+                known = RemoteStorages.open(definition, EndpointPolicy.ANY);
+                open.put(definition, known);
+            }
             return known;
         }
     }

@@ -44,12 +44,12 @@ record ObjectNotes(FilerClient filer) {
         long written = file.getChunksList().stream().mapToLong(FileChunk::getModifiedTsNs).max().orElse(0);
         long same = Math.max(written, object.modifiedEpochSeconds() * EpochNanos.PER_SECOND);
         return update(
-                path, file, noted(file, at, object).setRemoteEntry(remote(at, object).setLastLocalSyncTsNs(same)).build(), true);
+                path, file, noted(file, at).setRemoteEntry(remote(at, object).setLastLocalSyncTsNs(same)).build(), true);
     }
 
     /** The file gets the content of the object instead of its own. */
     Outcome takesContent(String path, Entry file, Location at, RemoteObject object) throws IOException {
-        Entry.Builder replaced = ContentAttributes.remove(noted(file, at, object)).clearChunks().clearContent();
+        Entry.Builder replaced = ContentAttributes.remove(noted(file, at)).clearChunks().clearContent();
         replaced.getAttributesBuilder().clearMd5().setFileSize(object.bytes()).setMtime(object.modifiedEpochSeconds()).clearMtimeNs();
         return update(path, file, replaced.setRemoteEntry(remote(at, object)).build(), true);
     }
@@ -59,7 +59,7 @@ record ObjectNotes(FilerClient filer) {
      * has changed it.
      */
     Outcome hasEarlierContent(String path, Entry file, Location at, RemoteObject object) throws IOException {
-        return update(path, file, noted(file, at, object)
+        return update(path, file, noted(file, at)
                 .setRemoteEntry(RemoteEntry.newBuilder().setStorageName(at.storage()).setRemoteETag(object.etag())).build(), true);
     }
 
@@ -68,7 +68,7 @@ record ObjectNotes(FilerClient filer) {
         return update(path, file, file.toBuilder().clearRemoteEntry().removeExtended(RemoteMounts.OBJECT_ATTRIBUTE).build(), false);
     }
 
-    private static Entry.Builder noted(Entry file, Location at, RemoteObject object) {
+    private static Entry.Builder noted(Entry file, Location at) {
         return file.toBuilder().putExtended(RemoteMounts.OBJECT_ATTRIBUTE, ByteString.copyFromUtf8(at.attribute()));
     }
 

@@ -22,7 +22,8 @@ public record PropertyUpdate(List<Change> changes) {
             XmlName name = property.name();
             Optional<Instant> time = isSet ? LiveProperties.newTime(name, property.text()) : Optional.empty();
             if (time.isPresent()) {
-                entry.getAttributesBuilder().setMtime(time.get().getEpochSecond()).setMtimeNs(time.get().getNano());
+                Instant modified = time.get();
+            entry.getAttributesBuilder().setMtime(modified.getEpochSecond()).setMtimeNs(modified.getNano());
             } else if (isSet) {
                 DeadProperties.set(entry, name, property.xml());
             } else {

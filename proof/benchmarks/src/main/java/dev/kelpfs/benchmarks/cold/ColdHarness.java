@@ -1,5 +1,7 @@
 package dev.kelpfs.benchmarks.cold;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.kelpfs.benchmarks.harness.MarkdownTable;
 import dev.kelpfs.benchmarks.harness.Medians;
 import dev.kelpfs.benchmarks.harness.RoundsOptions;
@@ -88,7 +90,7 @@ public final class ColdHarness {
                 Path targets = targets(directory.resolve("targets"), stored.subList(WARMING_FILES, stored.size()));
                 for (ColdServer.Reads reads : ColdServer.Reads.values()) {
                     LoadResult result = run(directory, data, reads, warming, targets, load);
-                    if (round > 0) results.get(reads).add(result);
+                    if (round > 0) requireNonNull(results.get(reads)).add(result);
                 }
             }
         }
@@ -136,7 +138,7 @@ public final class ColdHarness {
     }
 
     private double perSecond(ColdServer.Reads reads) {
-        return Medians.of(results.get(reads), LoadResult::perSecond);
+        return Medians.of(requireNonNull(results.get(reads)), LoadResult::perSecond);
     }
 
     private static String text(String format, double value) {

@@ -39,7 +39,7 @@ public final class AssignHarness {
             MarkdownTable table, String name, String format, List<AssignScaling.Round> rounds,
             ToDoubleFunction<AssignScaling.Round> value) {
         double[] sorted = rounds.stream().mapToDouble(value).sorted().toArray();
-        table.row(name, text(format, Medians.of(rounds, value::applyAsDouble)), text(format, sorted[0]),
+        table.row(name, text(format, Medians.of(rounds, value)), text(format, sorted[0]),
                 text(format, sorted[sorted.length - 1]), "", "");
     }
 

@@ -1,5 +1,7 @@
 package dev.kelpfs.benchmarks.harness;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.kelpfs.benchmarks.load.LoadGenerator;
 import dev.kelpfs.benchmarks.load.LoadResult;
 import dev.kelpfs.benchmarks.load.OwnLoad;
@@ -86,7 +88,7 @@ public final class CopiesHarness {
                     new TargetFiles(http, servers.master().address(), query, random)
                             .writeFresh(fresh, (int) (FRESH_IDS_PER_SECOND * duration.toSeconds()));
                     Sample sample = measure(load, servers, fresh, duration);
-                    if (!warmUp) samples.get(copies).add(sample);
+                    if (!warmUp) requireNonNull(samples.get(copies)).add(sample);
                 }
             }
         }
@@ -109,9 +111,9 @@ public final class CopiesHarness {
     private String render() {
         MarkdownTable table =
                 new MarkdownTable("POST 1 KiB, raw", "median", "of 000", "at least", "CPU µs/request", "p50 ms", "p99 ms", "");
-        double one = Medians.of(samples.get(Copies.ONE), Sample::perSecond);
+        double one = Medians.of(requireNonNull(samples.get(Copies.ONE)), Sample::perSecond);
         for (Copies copies : Copies.values()) {
-            List<Sample> all = samples.get(copies);
+            List<Sample> all = requireNonNull(samples.get(copies));
             double perSecond = Medians.of(all, Sample::perSecond);
             double percent = 100 * perSecond / one;
             long failed = all.stream().mapToLong(sample -> sample.load().failures()).sum();

@@ -1,5 +1,7 @@
 package dev.kelpfs.benchmarks.harness;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.kelpfs.benchmarks.load.LoadGenerator;
 import dev.kelpfs.benchmarks.load.LoadResult;
 import dev.kelpfs.benchmarks.load.Workload;
@@ -78,7 +80,7 @@ final class FilerSmallFiles {
             for (int i = 0; round == 0 && i < PUT_WARM_UPS; i++) run(Load.PUT_BY_PATH, WARM_UP);
             for (Load kind : Load.values()) {
                 Sample sample = run(kind, round == 0 ? WARM_UP : Duration.ofSeconds(options.seconds()));
-                if (round > 0) samples.get(kind).add(sample);
+                if (round > 0) requireNonNull(samples.get(kind)).add(sample);
             }
         }
         report(table);
@@ -166,7 +168,7 @@ final class FilerSmallFiles {
     }
 
     private double rate(Load kind, int round) {
-        return samples.get(kind).get(round).perSecond();
+        return requireNonNull(samples.get(kind)).get(round).perSecond();
     }
 
     private void share(MarkdownTable table, Load kind, List<Double> shares, int least, int aim) {
@@ -176,7 +178,7 @@ final class FilerSmallFiles {
     }
 
     private void row(MarkdownTable table, Load kind, String share, String asked) {
-        List<Sample> all = samples.get(kind);
+        List<Sample> all = requireNonNull(samples.get(kind));
         long failed = all.stream().mapToLong(sample -> sample.load().failures()).sum();
         String title = kind.title + (failed > 0 ? ", " + failed + " FAILED" : "");
         table.row(title, text("%,.0f/s", Medians.of(all, Sample::perSecond)), share, asked,

@@ -1,5 +1,7 @@
 package dev.kelpfs.benchmarks.harness;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.kelpfs.benchmarks.load.LoadGenerator;
 import dev.kelpfs.benchmarks.load.OwnLoad;
 import dev.kelpfs.benchmarks.load.WrkLoad;
@@ -79,7 +81,7 @@ public final class Harness {
             System.out.println(warmUp ? "warming up" : "round " + round + " of " + options.rounds());
             for (LoadKind kind : LoadKind.values()) {
                 Sample sample = loads.run(kind, duration);
-                if (!warmUp) samples.get(kind).add(sample);
+                if (!warmUp) requireNonNull(samples.get(kind)).add(sample);
             }
         }
     }

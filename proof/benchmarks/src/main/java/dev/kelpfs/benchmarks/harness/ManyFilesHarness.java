@@ -228,6 +228,7 @@ public final class ManyFilesHarness {
         return time.toNanos() / 1e9;
     }
 
+    @SuppressWarnings("AnnotateFormatMethod") // Callers pass formats that are not compile-time constants.
     private static String text(String format, Object... values) {
         return String.format(Locale.ROOT, format, values);
     }

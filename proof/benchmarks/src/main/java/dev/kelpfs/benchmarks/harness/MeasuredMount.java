@@ -1,5 +1,7 @@
 package dev.kelpfs.benchmarks.harness;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.kelpfs.testkit.process.ManagedProcess;
 import dev.kelpfs.testkit.process.ProcessPlan;
 import java.io.IOException;
@@ -24,7 +26,8 @@ final class MeasuredMount implements AutoCloseable {
     }
 
     static MeasuredMount start(Path weed, OneProcess server, Path path, StandstillGuard guard) throws InterruptedException {
-        ManagedProcess process = ManagedProcess.start(ProcessPlan.of(path.getFileName().toString(), path.getParent(), List.of(
+        Path parent = requireNonNull(path.getParent());
+        ManagedProcess process = ManagedProcess.start(ProcessPlan.of(path.getFileName().toString(), parent, List.of(
                 weed.toString(), "mount", "-filer=" + HttpFiles.hostPort(server.filer()), "-dir=" + path, "-dirAutoCreate")));
         MeasuredMount mount = new MeasuredMount(process, path, guard);
         boolean isMounted = false;

@@ -34,6 +34,7 @@ final class MeasuredServers implements AutoCloseable {
     private final Process volume;
 
     /** A process and the address of its HTTP. */
+    @SuppressWarnings("AvoidCommonTypeNames") // java.lang.Process is not used here.
     record Process(ManagedProcess process, InetSocketAddress address) {}
 
     private MeasuredServers(HttpFiles http, Path weed, TestDirectory directory) throws InterruptedException {

@@ -1,5 +1,7 @@
 package dev.kelpfs.benchmarks.harness;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -26,7 +28,7 @@ record Report(String title, Map<LoadKind, List<Sample>> samples, List<Duration> 
 
     String render() {
         MarkdownTable table = new MarkdownTable("", "median", "of ceiling", "at least", "aim", "CPU µs/request", "p50 ms", "p99 ms", "");
-        double ceiling = Medians.of(samples.get(LoadKind.CEILING), Sample::perSecond);
+        double ceiling = Medians.of(requireNonNull(samples.get(LoadKind.CEILING)), Sample::perSecond);
         for (LoadKind kind : LoadKind.values()) rate(table, kind, ceiling);
         time(table, "start: empty directory to first stored file", Medians.of(starts, Duration::toMillis) / 1000, 1.2, 0.8);
         memory(table, "memory: volume server, idle", memory.volumeIdle(), 160);
@@ -38,7 +40,7 @@ record Report(String title, Map<LoadKind, List<Sample>> samples, List<Duration> 
     }
 
     private void rate(MarkdownTable table, LoadKind kind, double ceiling) {
-        List<Sample> all = samples.get(kind);
+        List<Sample> all = requireNonNull(samples.get(kind));
         double perSecond = Medians.of(all, Sample::perSecond);
         double percent = 100 * perSecond / ceiling;
         long failed = all.stream().mapToLong(sample -> sample.load().failures()).sum();

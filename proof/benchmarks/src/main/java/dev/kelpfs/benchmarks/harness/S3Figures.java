@@ -1,5 +1,7 @@
 package dev.kelpfs.benchmarks.harness;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -124,11 +126,11 @@ final class S3Figures {
     }
 
     private double perSecond(Load kind) {
-        return Medians.of(samples.get(kind), Sample::perSecond);
+        return Medians.of(requireNonNull(samples.get(kind)), Sample::perSecond);
     }
 
     private double rate(Transfer kind) {
-        return Medians.of(rates.get(kind), Double::doubleValue);
+        return Medians.of(requireNonNull(rates.get(kind)), Double::doubleValue);
     }
 
     private static void share(MarkdownTable table, String name, double share, double least) {

@@ -1,5 +1,7 @@
 package dev.kelpfs.benchmarks.harness;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.kelpfs.benchmarks.load.LoadGenerator;
 import dev.kelpfs.benchmarks.load.Workload;
 import dev.kelpfs.core.FileId;
@@ -107,7 +109,7 @@ public final class S3Harness {
                 run(counts, S3Figures.Load.PUT, write(kelp.server(), "PUT", fresh), load, time);
             }
             if (minio == null) continue;
-            run(counts, S3Figures.Load.GET_MINIO, Workload.get(minio.server(), storedAtMinio), load, time);
+            run(counts, S3Figures.Load.GET_MINIO, Workload.get(minio.server(), requireNonNull(storedAtMinio)), load, time);
             minio.write(fresh, "PUT", minio.newNames(BUCKET, count));
             run(counts, S3Figures.Load.PUT_MINIO, write(minio.server(), "PUT", fresh), load, time);
         }

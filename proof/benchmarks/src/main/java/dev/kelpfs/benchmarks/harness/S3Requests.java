@@ -1,5 +1,7 @@
 package dev.kelpfs.benchmarks.harness;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -88,7 +90,8 @@ final class S3Requests implements AutoCloseable {
             }
             for (Future<?> part : parts) part.get();
         } catch (ExecutionException failed) {
-            throw new IOException("the objects could not be stored: " + failed.getCause().getMessage(), failed.getCause());
+            Throwable cause = requireNonNull(failed.getCause());
+            throw new IOException("the objects could not be stored: " + cause.getMessage(), cause);
         }
     }
 

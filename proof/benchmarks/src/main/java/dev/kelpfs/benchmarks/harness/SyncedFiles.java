@@ -1,5 +1,7 @@
 package dev.kelpfs.benchmarks.harness;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.filerclient.ChangeStream;
@@ -63,7 +65,8 @@ final class SyncedFiles {
         try (Arrivals arrivals = new Arrivals(directory)) {
             Map<String, Long> taken = store(directory, (int) (perSecond * STEADY_SECONDS), perSecond);
             arrivals.await(taken.size());
-            long longest = taken.entrySet().stream().mapToLong(file -> arrivals.nanos.get(file.getKey()) - file.getValue())
+            long longest = taken.entrySet().stream()
+                    .mapToLong(file -> requireNonNull(arrivals.nanos.get(file.getKey())) - file.getValue())
                     .max().orElseThrow();
             return longest / 1e9;
         }

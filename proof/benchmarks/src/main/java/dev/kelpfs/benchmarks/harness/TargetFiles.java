@@ -1,5 +1,7 @@
 package dev.kelpfs.benchmarks.harness;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.kelpfs.core.FileId;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -80,7 +82,7 @@ final class TargetFiles {
             }
             for (Future<?> part : parts) part.get();
         } catch (ExecutionException failed) {
-            Throwable cause = failed.getCause();
+            Throwable cause = requireNonNull(failed.getCause());
             throw new IOException("the files to be read could not be stored: " + cause.getMessage(), cause);
         }
         Collections.shuffle(stored, random);

@@ -1,5 +1,7 @@
 package dev.kelpfs.benchmarks.harness;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.kelpfs.benchmarks.load.LoadGenerator;
 import dev.kelpfs.core.KelpVersion;
 import dev.kelpfs.core.Ticker;
@@ -100,11 +102,11 @@ public final class WarmupHarness {
             double warmRate = Medians.of(warm, Sample::perSecond);
             List<String> cells = new ArrayList<>(List.of(row));
             for (int end : SHOWN) {
-                double rate = Medians.of(windows.get(end), Sample::perSecond);
+                double rate = Medians.of(requireNonNull(windows.get(end)), Sample::perSecond);
                 cells.add(text("%.1f", rate / 1000) + text(" (%.0f %%)", 100 * rate / warmRate));
             }
             cells.add(text("%.1f", warmRate / 1000));
-            cells.add(text("%.0f", Medians.of(windows.get(SHOWN.getFirst()), Sample::processorMicros)));
+            cells.add(text("%.0f", Medians.of(requireNonNull(windows.get(SHOWN.getFirst())), Sample::processorMicros)));
             cells.add(text("%.0f", Medians.of(warm, Sample::processorMicros)));
             table.row(cells.toArray(String[]::new));
         });

@@ -1,5 +1,7 @@
 package dev.kelpfs.benchmarks.load;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.kelpfs.core.Ticker;
 import java.io.IOException;
 import java.time.Duration;
@@ -44,7 +46,8 @@ public final class OwnLoad implements LoadGenerator {
                 failures += count.failures();
             }
         } catch (ExecutionException failed) {
-            throw new IOException("no load on " + workload.address() + ": " + failed.getCause().getMessage(), failed.getCause());
+            Throwable cause = requireNonNull(failed.getCause());
+            throw new IOException("no load on " + workload.address() + ": " + cause.getMessage(), cause);
         }
         return new LoadResult(
                 latencies.count(), failures, ticker.since(start), latencies.percentile(0.5), latencies.percentile(0.99));

@@ -176,6 +176,7 @@ public final class EcHarness {
                 text(format, values.stream().mapToDouble(value -> value).max().orElseThrow()), wanted, missed ? "MISSED" : "");
     }
 
+    @SuppressWarnings("AnnotateFormatMethod") // Callers pass formats that are not compile-time constants.
     private static String text(String format, Object... values) {
         return String.format(Locale.ROOT, format, values);
     }

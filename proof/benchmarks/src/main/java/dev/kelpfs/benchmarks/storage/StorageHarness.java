@@ -122,6 +122,7 @@ public final class StorageHarness {
         return values.stream().mapToDouble(value -> value).max().orElseThrow();
     }
 
+    @SuppressWarnings("AnnotateFormatMethod") // Callers pass formats that are not compile-time constants.
     private static String text(String format, Object... values) {
         return String.format(Locale.ROOT, format, values);
     }

@@ -1,6 +1,7 @@
 package dev.kelpfs.testkit.database;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.kelpfs.testkit.net.PortPair;
@@ -37,7 +38,8 @@ public final class RedisServer implements DatabaseServer {
 
     /** A sentinel, which watches servers. Skips the test if none is installed. @param configuration it changes this file */
     public static RedisServer sentinel(Path configuration) throws InterruptedException {
-        return new RedisServer(PortPair.reserve(), ProcessPlan.of("sentinel", configuration.toAbsolutePath().getParent(), List.of(
+        Path directory = requireNonNull(configuration.toAbsolutePath().getParent());
+        return new RedisServer(PortPair.reserve(), ProcessPlan.of("sentinel", directory, List.of(
                 program().toString(), configuration.toString(), "--sentinel")));
     }
 

@@ -1,5 +1,6 @@
 package dev.kelpfs.testkit.database;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.kelpfs.filerstore.StoreSettings;
@@ -71,8 +72,8 @@ public final class SqlServer implements DatabaseServer {
         run(directory, List.of("mariadb-install-db", "--no-defaults", "--user=" + user, "--datadir=" + directory.resolve("data"),
                 "--auth-root-authentication-method=normal", "--skip-test-db"));
         return new SqlServer(port, "mysql2", "root", ProcessPlan.of("mariadb", directory, List.of(
-                program.toString(), "--no-defaults", "--user=" + user, "--datadir=" + directory.resolve("data"), "--port=" + port.http(),
-                "--bind-address=127.0.0.1", "--socket=" + directory.resolve("socket")))
+                requireNonNull(program).toString(), "--no-defaults", "--user=" + user, "--datadir=" + directory.resolve("data"),
+                "--port=" + port.http(), "--bind-address=127.0.0.1", "--socket=" + directory.resolve("socket")))
                 .withArguments(options));
     }
 

@@ -1,6 +1,7 @@
 package dev.kelpfs.testkit.exchanges;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -101,7 +102,7 @@ public final class ExchangeReplay {
     }
 
     private void playOnce(JsonObject step) throws Exception {
-        Endpoint server = servers.get(step.get("to").getAsString());
+        Endpoint server = requireNonNull(servers.get(step.get("to").getAsString()));
         JsonObject expected = step.has("expect") ? step.getAsJsonObject("expect") : new JsonObject();
         if (step.has("rpc")) call(server, step, expected);
         else request(server, step, expected);

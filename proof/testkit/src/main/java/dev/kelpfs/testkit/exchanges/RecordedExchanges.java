@@ -1,6 +1,7 @@
 package dev.kelpfs.testkit.exchanges;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -54,7 +55,7 @@ public final class RecordedExchanges implements AutoCloseable {
         for (String file : files) {
             for (JsonObject recorded : cases(file)) {
                 Future<?> played = skipped.containsKey(title(file, recorded)) ? null : threads.submit(() -> play(recorded));
-                tests.add(test(file, recorded, () -> await(played)));
+                tests.add(test(file, recorded, () -> await(requireNonNull(played))));
             }
         }
         return tests.stream();

@@ -1,6 +1,7 @@
 package dev.kelpfs.testkit.kms;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
@@ -113,7 +114,7 @@ public final class TransitServer implements AutoCloseable {
 
     /** Encrypts by the latest version of a key. */
     public String encrypt(String name, byte[] plain) throws GeneralSecurityException {
-        List<byte[]> versions = keys.get(name);
+        List<byte[]> versions = requireNonNull(keys.get(name));
         byte[] nonce = new byte[NONCE_BYTES];
         random.nextBytes(nonce);
         byte[] sealed = cipher(Cipher.ENCRYPT_MODE, versions.getLast(), nonce).doFinal(plain);
@@ -130,7 +131,7 @@ public final class TransitServer implements AutoCloseable {
         }
         byte[] all = Base64.getDecoder().decode(parts[2]);
         try {
-            return cipher(Cipher.DECRYPT_MODE, keys.get(name).get(version - 1), Arrays.copyOf(all, NONCE_BYTES))
+            return cipher(Cipher.DECRYPT_MODE, requireNonNull(keys.get(name)).get(version - 1), Arrays.copyOf(all, NONCE_BYTES))
                     .doFinal(all, NONCE_BYTES, all.length - NONCE_BYTES);
         } catch (GeneralSecurityException changed) {
             throw new Refused(400, "cipher: message authentication failed");

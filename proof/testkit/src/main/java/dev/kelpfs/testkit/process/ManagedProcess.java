@@ -130,7 +130,7 @@ public final class ManagedProcess implements AutoCloseable {
                 return held[0] || !alive;
             });
         } catch (AssertionError tooLate) {
-            throw new AssertionError(describe(tooLate.getMessage()), tooLate);
+            throw new AssertionError(describe(String.valueOf(tooLate.getMessage())), tooLate);
         }
         if (!held[0]) throw new AssertionError(describe("ended before " + what));
     }

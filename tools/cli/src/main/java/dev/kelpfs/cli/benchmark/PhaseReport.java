@@ -1,5 +1,6 @@
 package dev.kelpfs.cli.benchmark;
 
+import com.google.errorprone.annotations.FormatMethod;
 import dev.kelpfs.core.json.JsonObject;
 import java.util.Locale;
 import java.util.Map;
@@ -73,6 +74,7 @@ record PhaseReport(
         });
     }
 
+    @FormatMethod
     private static void line(StringBuilder text, String form, Object... values) {
         text.append(String.format(Locale.ROOT, form, values)).append('\n');
     }

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
@@ -20,7 +20,7 @@ final class MovedPaths {
     private final Map<String, Integer> paths = new HashMap<>();
     /** Those of directories. The filer tells of the contents of a renamed directory only a while later. */
     private final Map<String, Integer> directories = new HashMap<>();
-    private SortedSet<String> latest = new TreeSet<>();
+    private NavigableSet<String> latest = new TreeSet<>();
     private int round;
     private long untilNanos;
 
@@ -82,8 +82,8 @@ final class MovedPaths {
      * @param gone their paths at a time
      * @param nanos that time, as {@link FilerClient#latestChangeNanos} told it
      */
-    static SortedSet<String> now(SortedSet<String> gone, long nanos, FilerClient filer) throws IOException {
-        SortedSet<String> present = new TreeSet<>();
+    static NavigableSet<String> now(NavigableSet<String> gone, long nanos, FilerClient filer) throws IOException {
+        NavigableSet<String> present = new TreeSet<>();
         if (gone.isEmpty()) return present;
         PastChanges.visit(filer, nanos, change -> {
             if (!change.isRename()) return;

@@ -18,9 +18,9 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
@@ -192,8 +192,8 @@ final class SavedNames {
         long[] outdated = new long[1];
         MetadataFile.read(newNames(), record -> outdated[0] += isOutdated(record.getEntry(), saved) ? 1 : 0);
         if (outdated[0] == 0) return revision;
-        SortedSet<String> gone = new TreeSet<>();
-        SortedSet<String> moved = new TreeSet<>();
+        NavigableSet<String> gone = new TreeSet<>();
+        NavigableSet<String> moved = new TreeSet<>();
         MetadataFile.write(newNames(), sink -> MetadataFile.read(newNames(), record -> {
             if (!isOutdated(record.getEntry(), saved)) {
                 sink.take(record);
@@ -226,12 +226,12 @@ final class SavedNames {
     }
 
     /** Adds files that are at these paths now. */
-    private void addMoved(SortedSet<String> paths, FilerClient filer, Revision revision) throws IOException {
-        SortedSet<String> moved = paths;
+    private void addMoved(NavigableSet<String> paths, FilerClient filer, Revision revision) throws IOException {
+        NavigableSet<String> moved = paths;
         for (int i = 0; !moved.isEmpty(); i++) {
             if (i == MOST_LOOKUPS) throw new IOException("some files are renamed again and again, such as " + moved.first());
-            SortedSet<String> present = moved;
-            SortedSet<String> missing = new TreeSet<>();
+            NavigableSet<String> present = moved;
+            NavigableSet<String> missing = new TreeSet<>();
             MetadataFile.write(newNames(), sink -> {
                 readNew(sink, present::contains);
                 for (String path : present) {

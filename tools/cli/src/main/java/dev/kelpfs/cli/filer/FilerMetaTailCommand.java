@@ -96,7 +96,7 @@ public final class FilerMetaTailCommand implements Command {
                     print(changes, request, wanted, invocation.context().out());
                     return true;
                 } catch (FilerException lost) {
-                    if (lost.reason() != FilerException.Reason.REFUSED) tool.say(lost.getMessage());
+                    if (lost.reason() != FilerException.Reason.REFUSED) tool.say(String.valueOf(lost.getMessage()));
                     else throw lost;
                 }
                 if (invocation.context().out().checkError()) return false;

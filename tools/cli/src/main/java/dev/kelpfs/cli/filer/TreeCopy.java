@@ -26,6 +26,7 @@ import java.nio.file.PathMatcher;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
+import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -207,10 +208,11 @@ final class TreeCopy {
                 mode = mode << 1 | (permissions.contains(permission) ? 1 : 0);
             }
         }
+        Instant modified = attributes.lastModifiedTime().toInstant();
         return FuseAttributes.newBuilder()
                 .setFileMode(mode)
-                .setMtime(attributes.lastModifiedTime().toInstant().getEpochSecond())
-                .setMtimeNs(attributes.lastModifiedTime().toInstant().getNano())
+                .setMtime(modified.getEpochSecond())
+                .setMtimeNs(modified.getNano())
                 .build();
     }
 

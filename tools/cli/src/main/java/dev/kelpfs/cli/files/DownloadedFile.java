@@ -1,5 +1,7 @@
 package dev.kelpfs.cli.files;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.kelpfs.client.FileContent;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,7 +35,7 @@ final class DownloadedFile {
 
     /** @param progress called with the number of bytes received so far */
     static void write(FileContent content, Path target, LongConsumer progress) throws IOException {
-        Path directory = target.toAbsolutePath().getParent();
+        Path directory = requireNonNull(target.toAbsolutePath().getParent());
         // Who may read the file, the user's umask says, as for any other new file.
         Path partial = directory.resolve(".kelp-" + UUID.randomUUID() + ".part");
         try {

@@ -141,9 +141,12 @@ public final class CompactCommand implements Command {
             return false;
         }
         boolean commit = invocation.flags().isOn("commit");
-        if (commit && vacuum.commit(volume) instanceof CommitResult failed && !(failed instanceof CommitResult.Committed)) {
-            tool.say("the new files of " + volume + " could not be put in place, the old ones stay in use: " + failureReason(failed));
-            return false;
+        if (commit) {
+            CommitResult outcome = vacuum.commit(volume);
+            if (!(outcome instanceof CommitResult.Committed)) {
+                tool.say("the new files of " + volume + " could not be put in place, the old ones stay in use: " + failureReason(outcome));
+                return false;
+            }
         }
         if (!commit && !vacuum.leave(volume)) throw new IOException("the new files of " + volume + " are gone");
         dropped.forEach(detail -> tool.say("dropped: " + detail));

@@ -79,9 +79,9 @@ final class EventQueues implements EventTargets {
             try {
                 queue.send(key, json);
             } catch (NotificationQueue.RefusedException refused) {
-                throw new RefusedException(refused.getMessage());
+                throw new RefusedException(String.valueOf(refused.getMessage()));
             } catch (MessageQueue.GoneException gone) {
-                throw new GoneException(gone.getMessage());
+                throw new GoneException(String.valueOf(gone.getMessage()));
             }
         }
 

@@ -42,6 +42,7 @@ final class FilerSettings {
      * @param readOnlyPort 0 for none
      * @param allowsAllEndpoints whether remote storages may be in networks where none is expected, such as that of a cloud's metadata
      */
+    @SuppressWarnings("AvoidCommonTypeNames") // java.lang.Process is not used here.
     record Process(
             ServerSettings server, List<ServerAddress> masters, Path directory, int readOnlyPort, String dataCenter, String rack,
             boolean allowsAllEndpoints) {}

@@ -95,6 +95,7 @@ final class ServerProcess implements AutoCloseable {
     }
 
     /** Links the native calls for disk access, the longest step of a start, while flags and settings are read. */
+    @SuppressWarnings("ReturnValueIgnored") // The supplier is called only to initialize the disk early.
     static void warmUp(ProcessContext context) {
         Thread.ofPlatform().name("kelp-disk-start").daemon().start(() -> context.disk().get());
     }

@@ -37,6 +37,7 @@ final class VolumeSettings {
     }
 
     /** Settings that come from the flags of the whole process. */
+    @SuppressWarnings("AvoidCommonTypeNames") // java.lang.Process is not used here.
     record Process(
             ServerSettings server, List<ServerAddress> masters, List<Path> directories, Optional<Path> indexDirectory,
             String dataCenter, String rack, Duration idle, Duration preStop) {}

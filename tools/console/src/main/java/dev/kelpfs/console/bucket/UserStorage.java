@@ -1,5 +1,7 @@
 package dev.kelpfs.console.bucket;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.kelpfs.console.login.LoginSession;
 import dev.kelpfs.http.HttpException;
 import java.net.URI;
@@ -99,10 +101,10 @@ public final class UserStorage implements AutoCloseable {
 
     private S3Client client() {
         URI now = gateway();
-        Optional<Connection> known = connection.get();
+        Optional<Connection> known = requireNonNull(connection.get());
         if (known.isPresent() && known.get().gateway.equals(now)) return known.get().client;
         synchronized (connection) {
-            known = connection.get();
+            known = requireNonNull(connection.get());
             if (known.isPresent() && known.get().gateway.equals(now)) return known.get().client;
             S3Client made = S3Client.builder()
                     .httpClientBuilder(UrlConnectionHttpClient.builder().connectionTimeout(CONNECT).socketTimeout(SILENCE))

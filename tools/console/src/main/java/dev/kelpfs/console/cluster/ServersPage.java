@@ -71,12 +71,12 @@ public final class ServersPage {
                 for (Members.Member member : Members.of(masters, kind, "")) {
                     rows.add(Html.of("<tr><th scope=\"row\">{}<td>{}<td>{}<td>{}",
                             FlagsPage.link(ServerAddress.parse(member.address()).http()),
-                            KINDS.get(kind), version(member.version()),
+                            KINDS.getOrDefault(kind, kind), version(member.version()),
                             member.createdAt().isEmpty() ? "" : Amounts.time(Instant.parse(member.createdAt()))));
                 }
             }
         } catch (ServerCallException | IllegalArgumentException silent) {
-            rows.add(Html.of("<tr><th scope=\"row\">{}<td colspan=\"3\">{}", view.leader(), silent.getMessage()));
+            rows.add(Html.of("<tr><th scope=\"row\">{}<td colspan=\"3\">{}", view.leader(), String.valueOf(silent.getMessage())));
         }
         return rows;
     }

@@ -41,6 +41,7 @@ public final class VolumesPage {
         CODED("erasure-coded", copies -> false);
 
         private final String text;
+        @SuppressWarnings("ImmutableEnumChecker") // The predicates are stateless lambdas.
         private final Predicate<List<Copy>> test;
 
         State(String text, Predicate<List<Copy>> test) {

@@ -1,5 +1,7 @@
 package dev.kelpfs.console.event;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filesystem.FileTree;
@@ -47,7 +49,7 @@ public final class EventLog {
                 if (changes.find(path).isEmpty()) changes.put(path, file);
                 return path;
             });
-            Instant last = cleaned.get();
+            Instant last = requireNonNull(cleaned.get());
             boolean isDue = event.time().isAfter(last.plus(BETWEEN_CLEANINGS));
             if (isDue && cleaned.compareAndSet(last, event.time())) forgetOld(event.time());
         } catch (IOException failed) {

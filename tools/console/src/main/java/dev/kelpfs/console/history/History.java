@@ -1,5 +1,7 @@
 package dev.kelpfs.console.history;
 
+import static java.util.Objects.requireNonNull;
+
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -73,7 +75,7 @@ public final class History {
     }
 
     private void append(Span span, HistoryRow row) {
-        Deque<HistoryRow> all = rows.get(span);
+        Deque<HistoryRow> all = requireNonNull(rows.get(span));
         if (!all.isEmpty() && all.getLast().epochSecond() >= row.epochSecond()) return;
         all.add(row);
         while (all.getFirst().epochSecond() <= row.epochSecond() - (long) span.steps * span.stepSeconds) all.removeFirst();

@@ -1,5 +1,7 @@
 package dev.kelpfs.console.history;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.DiskFile;
@@ -93,7 +95,7 @@ public final class Measurements implements AutoCloseable {
         Disk disk = environment.disk();
         Path next = path.resolveSibling(path.getFileName() + ".new");
         try {
-            disk.createDirectories(path.toAbsolutePath().getParent());
+            disk.createDirectories(requireNonNull(path.toAbsolutePath().getParent()));
             disk.delete(next);
             try (DiskFile made = disk.open(next, Disk.Open.CREATE_NEW)) {
                 made.write(ByteBuffer.wrap(history.bytes()), 0);

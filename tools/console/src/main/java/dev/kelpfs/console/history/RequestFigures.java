@@ -4,6 +4,7 @@ import dev.kelpfs.serving.RequestTotals;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /** Rates and times of requests, from the differences of the totals of all processes. Used by one thread. */
@@ -45,7 +46,7 @@ final class RequestFigures {
     }
 
     /** In milliseconds; NaN without requests. */
-    static double quantile(TreeMap<Double, Double> times, double share) {
+    static double quantile(NavigableMap<Double, Double> times, double share) {
         double all = times.values().stream().mapToDouble(Double::doubleValue).sum();
         double left = all * share;
         double lower = 0;

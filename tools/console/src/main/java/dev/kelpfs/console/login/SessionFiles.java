@@ -1,5 +1,7 @@
 package dev.kelpfs.console.login;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filesystem.FileTree;
@@ -62,7 +64,7 @@ final class SessionFiles {
             isSilent.set(true);
             probe();
             throw new IOException(failed instanceof TimeoutException ? "the filer does not answer within " + LONGEST.toSeconds() + " s"
-                    : String.valueOf(failed.getCause().getMessage()), failed);
+                    : String.valueOf(requireNonNull(failed.getCause()).getMessage()), failed);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while asking the filer");

@@ -100,7 +100,9 @@ final class GroupPages {
     private Response delete(Visit visit) throws IOException {
         String name = visit.required("name");
         visit.changes("group " + name + " deleted");
-        for (List<Part> members; !(members = iam.ask(visit, "GetGroup", NAME, name).members("Users")).isEmpty();) {
+        while (true) {
+            List<Part> members = iam.ask(visit, "GetGroup", NAME, name).members("Users");
+            if (members.isEmpty()) break;
             for (Part user : members) iam.ask(visit, "RemoveUserFromGroup", NAME, name, "UserName", user.text("UserName"));
         }
         for (Part policy : iam.ask(visit, "ListAttachedGroupPolicies", NAME, name, "MaxItems", "1000").members("AttachedPolicies")) {

@@ -23,6 +23,7 @@ import java.util.Optional;
 
 /** The list of users, and making one. */
 public final class UserPages {
+    @SuppressWarnings("InlineFormatString") // A policy document is easier to read as a named constant.
     private static final String OF_CLUSTER = """
             {"Version":"2012-10-17","Statement":[{"Effect":"Allow","Action":[%s],"Resource":"*"}]}""";
     private static final Map<String, String> ROLES = roles();

@@ -180,7 +180,8 @@ public final class WriteChecks {
         }
         return rules.getLocationsList().stream().filter(rule -> path.toString().startsWith(rule.getLocationPrefix())
                         || (path + "/").equals(rule.getLocationPrefix()))
-                .max(Comparator.comparing((PathConf rule) -> rule.getReadOnly()).thenComparing(rule -> rule.getLocationPrefix().length()))
+                .max(Comparator.comparing((PathConf rule) -> rule.getReadOnly())
+                        .thenComparingInt(rule -> rule.getLocationPrefix().length()))
                 .orElse(PathConf.getDefaultInstance());
     }
 

@@ -100,7 +100,7 @@ public final class EcBalanceCommand implements ShellCommand {
         try {
             return balancing.mountLeftovers(cluster, selected);
         } catch (StepFailedException failed) {
-            throw new CommandException(failed.getMessage());
+            throw new CommandException(String.valueOf(failed.getMessage()));
         }
     }
 }

@@ -81,7 +81,7 @@ final class EcCommands {
         try {
             return question.ask();
         } catch (StepFailedException failed) {
-            throw new CommandException(failed.getMessage());
+            throw new CommandException(String.valueOf(failed.getMessage()));
         }
     }
 

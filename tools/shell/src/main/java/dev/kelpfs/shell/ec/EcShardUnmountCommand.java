@@ -114,7 +114,7 @@ public final class EcShardUnmountCommand implements ShellCommand {
                 servers.ask("delete shard " + shard, shard.server, VolumeServers.SHORT, stub -> stub.volumeEcShardsDelete(delete));
             }
         } catch (StepFailedException failed) {
-            throw new CommandException(failed.getMessage());
+            throw new CommandException(String.valueOf(failed.getMessage()));
         }
     }
 }

@@ -109,7 +109,7 @@ final class EntryCreation {
             }
         } catch (FilerException lost) {
             if (lost.reason() == FilerException.Reason.UNREACHABLE) unreachable(lost);
-            failed(lost.getMessage());
+            failed(String.valueOf(lost.getMessage()));
         } catch (ServerCallException | RuntimeException refused) {
             failed(refused.toString());
         }

@@ -1,5 +1,7 @@
 package dev.kelpfs.shell.fs;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.progress.Progress;
@@ -89,7 +91,8 @@ public final class FileVerification {
             try {
                 reporter.report(result.get());
             } catch (ExecutionException failed) {
-                throw new IOException(failed.getCause().getMessage(), failed.getCause());
+                Throwable cause = requireNonNull(failed.getCause());
+                throw new IOException(cause.getMessage(), cause);
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
                 throw new IOException("the check was interrupted", stopped);

@@ -130,7 +130,7 @@ public final class UserCommands {
         if (run.wantsJson()) run.json(users);
         else users.forEach(user -> run.out()
                 .println(user.get("name") + "\tkeys:" + user.get("accessKeys") + "\tactions:" + user.get("actions")
-                + "\tpolicies:" + user.get("policies") + (user.get("disabled").equals(true) ? "\tdisabled" : "")));
+                + "\tpolicies:" + user.get("policies") + (Boolean.TRUE.equals(user.get("disabled")) ? "\tdisabled" : "")));
     }
 
     private static void delete(CommandRun run) throws CommandException, ServerCallException, IOException {

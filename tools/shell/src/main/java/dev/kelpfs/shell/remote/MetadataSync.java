@@ -104,7 +104,8 @@ final class MetadataSync {
         List<Entry> page;
         do {
             page = filer.list(of, last, "", PAGE);
-            for (Entry entry : page) entries.put(last = entry.getName(), entry);
+            for (Entry entry : page) entries.put(entry.getName(), entry);
+            if (!page.isEmpty()) last = page.getLast().getName();
         } while (page.size() == PAGE);
         openDirectory = of;
         openEntries = entries;

@@ -1,5 +1,7 @@
 package dev.kelpfs.shell.s3;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.protobuf.ByteString;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.flags.Flag;
@@ -81,9 +83,10 @@ public final class BucketCommands {
             return;
         }
         for (Map<String, Object> bucket : buckets) {
-            long quota = (long) bucket.get("quota");
-            String usage = quota <= 0 ? "" : "\tquota:" + quota + "\tusage:" + 100 * (long) bucket.get("size") / quota + "%";
-            String owner = bucket.get("owner").equals("") ? "" : "\towner:\"" + bucket.get("owner") + "\"";
+            long quota = (long) requireNonNull(bucket.get("quota"));
+            String usage = quota <= 0 ? ""
+                    : "\tquota:" + quota + "\tusage:" + 100 * (long) requireNonNull(bucket.get("size")) / quota + "%";
+            String owner = "".equals(bucket.get("owner")) ? "" : "\towner:\"" + bucket.get("owner") + "\"";
             run.out().println("  " + bucket.get("name") + "\tsize:" + bucket.get("size") + "\tfiles:" + bucket.get("files") + usage
                     + owner);
         }

@@ -92,7 +92,7 @@ final class VersionsAudit {
             return;
         }
         audit.found.forEach(each -> run.out().println(each.get("path") + "\t" + each.get("state")
-                + (each.get("healed").equals(true) ? "\thealed" : "")));
+                + (Boolean.TRUE.equals(each.get("healed")) ? "\thealed" : "")));
         totals.forEach((state, count) -> run.out().println(state + ": " + count));
     }
 

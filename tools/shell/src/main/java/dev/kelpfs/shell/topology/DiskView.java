@@ -42,14 +42,14 @@ public record DiskView(String type, long id, DiskUsage usage, List<VolumeRow> vo
         List<VolumeRow> all = disk.getVolumeInfosList().stream()
                 .filter(volume -> volume.getDiskId() == id)
                 .map(VolumeRow::of)
-                .sorted(Comparator.comparing(VolumeRow::id))
+                .sorted(Comparator.comparingLong(VolumeRow::id))
                 .toList();
         List<VolumeRow> volumes = all.stream().filter(filter::takes).toList();
         List<EcRow> coded = disk.getEcShardInfosList().stream()
                 .filter(volume -> volume.getDiskId() == id)
                 .map(EcRow::of)
                 .filter(filter::takes)
-                .sorted(Comparator.comparing(EcRow::id))
+                .sorted(Comparator.comparingLong(EcRow::id))
                 .toList();
         VolumeTotals sums = VolumeTotals.of(volumes.stream().map(VolumeRow::sums)).plus(VolumeTotals.of(coded.stream().map(EcRow::sums)));
         DiskUsage usage = alone ? DiskUsage.of(entry.getKey(), disk) : usage(entry.getKey(), disk, id, all);

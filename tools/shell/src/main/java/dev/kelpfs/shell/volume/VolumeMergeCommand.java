@@ -61,7 +61,7 @@ public final class VolumeMergeCommand implements ShellCommand {
             run.out().println(result.text());
             if (apply && !result.equal()) throw new CommandException("the copies still differ; repeat it when nobody writes there");
         } catch (StepFailedException failed) {
-            throw new CommandException(failed.getMessage());
+            throw new CommandException(String.valueOf(failed.getMessage()));
         }
     }
 }
