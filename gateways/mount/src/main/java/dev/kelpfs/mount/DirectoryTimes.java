@@ -1,5 +1,6 @@
 package dev.kelpfs.mount;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.mount.data.MountContext;
 import dev.kelpfs.mount.kernel.FileAttributes;
 import dev.kelpfs.mount.tree.Inode;
@@ -19,6 +20,7 @@ final class DirectoryTimes {
 
     private final MountContext mount;
     /** Guarded by itself. */
+    @GuardedBy("itself")
     private final Map<Inode, Long> changed = new HashMap<>();
 
     DirectoryTimes(MountContext mount) {

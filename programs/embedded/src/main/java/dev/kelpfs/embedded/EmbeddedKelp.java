@@ -1,5 +1,6 @@
 package dev.kelpfs.embedded;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ public final class EmbeddedKelp implements AutoCloseable {
     private final Faults faults = new Faults(this);
     private final Thread atExit = new Thread(this::end, "kelp-exit");
     /** Guarded by this. */
+    @GuardedBy("this")
     private boolean closed;
 
     private EmbeddedKelp(TemporaryDirectory directory, Map<String, String> addresses) {

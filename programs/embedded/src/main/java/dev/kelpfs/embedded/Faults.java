@@ -1,5 +1,6 @@
 package dev.kelpfs.embedded;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -24,6 +25,7 @@ public final class Faults {
 
     private final EmbeddedKelp kelp;
     /** Null until a client needs it; guarded by this. */
+    @GuardedBy("this")
     private @Nullable FaultyNetwork network;
 
     Faults(EmbeddedKelp kelp) {

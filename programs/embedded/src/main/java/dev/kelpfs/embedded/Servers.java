@@ -1,5 +1,6 @@
 package dev.kelpfs.embedded;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -15,6 +16,7 @@ final class Servers {
 
     private static final Object LOCK = new Object();
     /** Null until the first use; guarded by LOCK. */
+    @GuardedBy("LOCK")
     private static @Nullable Function<List<String>, Map<String, String>> control;
 
     private Servers() {}

@@ -2,6 +2,7 @@ package dev.kelpfs.junit;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.embedded.EmbeddedKelp;
 import dev.kelpfs.embedded.Faults;
 import java.net.URI;
@@ -46,9 +47,12 @@ public final class KelpServer implements BeforeAllCallback, AfterAllCallback, Be
 
     // Guarded by this.
     /** Classes and tests that run with it: nested ones begin while the outer one has not ended. */
+    @GuardedBy("this")
     private int users;
+    @GuardedBy("this")
     private @Nullable EmbeddedKelp running;
     /** Those that tests have asked for, by their types. */
+    @GuardedBy("this")
     private final Map<String, AutoCloseable> clients = new HashMap<>();
 
     private KelpServer(String... buckets) {
@@ -147,6 +151,7 @@ public final class KelpServer implements BeforeAllCallback, AfterAllCallback, Be
     }
 
     /** The first bucket, or all files if there is none. */
+    @GuardedBy("this")
     private Path directory() {
         Path directory = Path.of(URI.create(kelp().files() + (buckets.length == 0 ? "/" : "/buckets/" + buckets[0])));
         clients.putIfAbsent(DIRECTORY, directory.getFileSystem());

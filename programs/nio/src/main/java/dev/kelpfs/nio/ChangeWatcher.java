@@ -1,5 +1,6 @@
 package dev.kelpfs.nio;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.filerclient.ChangeStream;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.EventNotification;
@@ -88,8 +89,11 @@ final class ChangeWatcher implements WatchService {
         private final Set<WatchEvent.Kind<?>> wanted;
         private final ChangeStream changes;
         // Guarded by this.
+        @GuardedBy("this")
         private List<WatchEvent<?>> events = new ArrayList<>();
+        @GuardedBy("this")
         private boolean isSignalled;
+        @GuardedBy("this")
         private boolean isValid = true;
 
         Key(KelpPath directory, Set<WatchEvent.Kind<?>> wanted, ChangeStream changes) {
@@ -134,6 +138,7 @@ final class ChangeWatcher implements WatchService {
             signal();
         }
 
+        @GuardedBy("this")
         private void signal() {
             if (isSignalled) return;
             isSignalled = true;

@@ -1,5 +1,6 @@
 package dev.kelpfs.nio;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.wire.filer.PosixLockOp;
 import dev.kelpfs.wire.filer.PosixLockRange;
@@ -35,8 +36,11 @@ final class FilerLocks implements AutoCloseable {
     private final long session = new SecureRandom().nextLong();
     // Guarded by this.
     /** By the paths of their files. */
+    @GuardedBy("this")
     private final Map<String, List<PosixLockRange>> held = new HashMap<>();
+    @GuardedBy("this")
     private long lastOwner;
+    @GuardedBy("this")
     private @Nullable ScheduledExecutorService renewal;
 
     FilerLocks(FilerClient client) {

@@ -1,5 +1,6 @@
 package dev.kelpfs.nio;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.wire.filer.Entry;
@@ -47,14 +48,21 @@ final class KelpFileChannel extends FileChannel {
     private final Set<KelpFileLock> locks = ConcurrentHashMap.newKeySet();
 
     // Guarded by this.
+    @GuardedBy("this")
     private Entry entry;
+    @GuardedBy("this")
     private long position;
     /** Not in the file yet: the first {@link #writtenBytes} of this, which belong at {@link #writtenAt}. */
+    @GuardedBy("this")
     private byte[] written = NOTHING;
+    @GuardedBy("this")
     private int writtenBytes;
+    @GuardedBy("this")
     private long writtenAt;
     /** What was read last, from {@link #readAt} on. */
+    @GuardedBy("this")
     private byte[] read = NOTHING;
+    @GuardedBy("this")
     private long readAt;
 
     KelpFileChannel(FilerRequests files, String path, Entry entry, Access access, InstantSource clock) {
@@ -102,6 +110,7 @@ final class KelpFileChannel extends FileChannel {
         return count;
     }
 
+    @GuardedBy("this")
     private void fetch(long at, long size, int wanted) throws IOException {
         boolean goesOn = read.length > 0 && at == readAt + read.length;
         int more = goesOn ? Math.min(MOST_READ_BYTES, read.length * 2) : FIRST_READ_BYTES;
@@ -112,11 +121,13 @@ final class KelpFileChannel extends FileChannel {
     }
 
     /** Takes over what others have changed, unless another file is there now. */
+    @GuardedBy("this")
     private void refresh() throws IOException {
         Optional<Entry> now = files.find(path);
         if (now.isPresent() && now.get().getAttributes().getInode() == entry.getAttributes().getInode()) take(now.get());
     }
 
+    @GuardedBy("this")
     private void take(Entry now) {
         entry = now;
         read = NOTHING;
@@ -158,6 +169,7 @@ final class KelpFileChannel extends FileChannel {
         return count;
     }
 
+    @GuardedBy("this")
     private void flush(boolean synced) throws IOException {
         if (writtenBytes == 0) return;
         EntryModification.Builder change = modification().setModifiedNs(now()).setDurable(synced);
@@ -169,6 +181,7 @@ final class KelpFileChannel extends FileChannel {
         take(files.write(change, content, writtenAt, synced));
     }
 
+    @GuardedBy("this")
     private EntryModification.Builder modification() {
         return EntryModification.newBuilder().setPath(path).setInode(entry.getAttributes().getInode());
     }

@@ -1,5 +1,6 @@
 package dev.kelpfs.nio;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.wire.filer.PosixLockRange;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
@@ -10,6 +11,7 @@ final class KelpFileLock extends FileLock {
     private final KelpFileChannel file;
     private final PosixLockRange range;
     /** Guarded by this. */
+    @GuardedBy("this")
     private boolean isReleased;
 
     KelpFileLock(KelpFileChannel file, long at, long size, boolean isShared, PosixLockRange range) {

@@ -1,5 +1,6 @@
 package dev.kelpfs.nio;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.filerclient.FilerClient;
@@ -67,6 +68,7 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
     private static final int DIRECTORY_MODE = 0770;
 
     /** By their addresses; guarded by this. */
+    @GuardedBy("this")
     private final Map<String, KelpFileSystem> open = new HashMap<>();
 
     @Override

@@ -1,5 +1,6 @@
 package dev.kelpfs.identity.stored;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
@@ -45,6 +46,7 @@ public final class KeyUses {
     private final Map<String, Long> uses = new ConcurrentHashMap<>();
     private volatile boolean isChanged;
     /** Guarded by this. */
+    @GuardedBy("this")
     private boolean hasReadOwn;
 
     KeyUses(FileTree files, InstantSource clock) {
@@ -114,6 +116,7 @@ public final class KeyUses {
     }
 
     /** What this gateway wrote before it was started. */
+    @GuardedBy("this")
     private void readOwn(EntryPath path) throws IOException {
         if (hasReadOwn) return;
         Optional<Entry> old = files.find(path);

@@ -1,5 +1,6 @@
 package dev.kelpfs.identity.stored;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.MemoryReads;
@@ -63,7 +64,9 @@ public final class StoredIdentities implements Supplier<Identities> {
      */
     private final Map<String, Instant> unknown = new ConcurrentHashMap<>();
     /** Guarded by this, as the next one. */
+    @GuardedBy("this")
     private Consumer<AccessKey> announcer = _ -> { };
+    @GuardedBy("this")
     private Instant announcedUntil = Instant.MIN;
     private volatile State state = new State(Identities.NONE, Optional.empty(), Long.MAX_VALUE, List.of(), new ConcurrentHashMap<>(), 0);
 

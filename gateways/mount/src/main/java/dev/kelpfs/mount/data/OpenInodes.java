@@ -2,6 +2,7 @@ package dev.kelpfs.mount.data;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.mount.filer.Failures;
 import dev.kelpfs.mount.kernel.Errno;
 import dev.kelpfs.mount.kernel.MustWaitException;
@@ -29,6 +30,7 @@ public final class OpenInodes {
     private final BlockMemory readMemory = new BlockMemory(READ_BLOCKS);
     private final WriteMemory writeMemory;
     /** By node; guarded by itself. */
+    @GuardedBy("itself")
     private final Map<Long, Opened> files = new HashMap<>();
 
     private static final class Opened {

@@ -1,5 +1,6 @@
 package dev.kelpfs.mount.data;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.Map;
 final class RecentChanges<K> {
     private final long keptNanos;
     /** The oldest change first; guarded by itself. */
+    @GuardedBy("itself")
     private final Map<K, Long> times = new LinkedHashMap<>();
 
     RecentChanges(long keptNanos) {

@@ -1,5 +1,6 @@
 package dev.kelpfs.s3.accesslog;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.http.Request;
@@ -55,10 +56,14 @@ public final class AccessLogs implements Monitor.Listener, AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed;
     /** Guarded by the lock, like all below. */
+    @GuardedBy("lock")
     private final Map<LogSource, Batch> batches = new HashMap<>();
     private final Thread thread = Thread.ofVirtual().name("kelp-s3-access-logs").unstarted(this::run);
+    @GuardedBy("lock")
     private long characters;
+    @GuardedBy("lock")
     private long lost;
+    @GuardedBy("lock")
     private boolean isClosed;
 
     /** What waits to be written, with times of the ticker. */
@@ -174,6 +179,7 @@ public final class AccessLogs implements Monitor.Listener, AutoCloseable {
         }
     }
 
+    @GuardedBy("lock")
     private String take(Batch batch) {
         String lines = batch.lines.toString();
         batch.lines.setLength(0);

@@ -1,5 +1,6 @@
 package dev.kelpfs.s3.kms;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.Ticker;
 import java.time.Duration;
 import java.util.Iterator;
@@ -19,6 +20,7 @@ final class RecentKeys<T> {
 
     private final Ticker ticker;
     /** Those that were used last are at the end. Guarded by this. */
+    @GuardedBy("this")
     private final Map<String, Kept<T>> byName = new LinkedHashMap<>(16, 0.75f, true);
 
     RecentKeys(Ticker ticker) {

@@ -1,5 +1,6 @@
 package dev.kelpfs.s3.monitoring;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.entry.EntryPath;
@@ -40,7 +41,9 @@ public final class RefusedRequests implements Monitor.Listener, AutoCloseable {
     private final BlockingQueue<Refusal> waiting = new ArrayBlockingQueue<>(MOST_WAITING);
     private final Thread thread = Thread.ofVirtual().name("kelp-s3-refused").unstarted(this::run);
     /** Guarded by this, like the next. */
+    @GuardedBy("this")
     private Instant hour = Instant.EPOCH;
+    @GuardedBy("this")
     private int inHour;
 
     private RefusedRequests(FileTree files, InstantSource clock) {

@@ -1,5 +1,6 @@
 package dev.kelpfs.s3.notification;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.ForgottenChangesException;
@@ -46,6 +47,7 @@ final class Delivery implements AutoCloseable {
         private final ObjectChanges changes = new ObjectChanges(files.buckets());
         private long readNanos;
         /** How often the rules have changed; guarded by this, as the rules are. */
+        @GuardedBy("this")
         private int ruleChanges;
         private int writtenChanges;
         private Progress written;

@@ -2,6 +2,7 @@ package dev.kelpfs.sync.broker;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.sync.notify.MessageQueue;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -23,7 +24,9 @@ final class BrokerQueue implements MessageQueue {
     private final String hosts;
     private final Connector connector;
     /** Guarded by this, as is the next field. */
+    @GuardedBy("this")
     private CompletableFuture<BrokerConnection> connection = CompletableFuture.failedFuture(new IOException("there was no message yet"));
+    @GuardedBy("this")
     private boolean isClosed;
 
     /** Connects to the first broker that answers. Its exceptions say why none does. */

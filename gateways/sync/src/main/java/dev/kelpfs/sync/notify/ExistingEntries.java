@@ -1,5 +1,6 @@
 package dev.kelpfs.sync.notify;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.sync.follow.Change;
 import dev.kelpfs.sync.follow.Change.Located;
@@ -25,10 +26,15 @@ public final class ExistingEntries {
     private final int parallel;
     private final Semaphore free;
     /** Guarded by this, as all below. */
+    @GuardedBy("this")
     private Optional<IOException> outage = Optional.empty();
+    @GuardedBy("this")
     private final List<String> refused = new ArrayList<>();
+    @GuardedBy("this")
     private long refusals;
+    @GuardedBy("this")
     private long directories;
+    @GuardedBy("this")
     private long files;
 
     /**

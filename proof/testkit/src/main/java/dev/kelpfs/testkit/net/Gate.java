@@ -1,5 +1,6 @@
 package dev.kelpfs.testkit.net;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -9,6 +10,7 @@ final class Gate {
     private final Condition changed = lock.newCondition();
 
     /** Guarded by lock. */
+    @GuardedBy("lock")
     private Flow flow = Flow.PASS;
 
     void set(Flow next) {

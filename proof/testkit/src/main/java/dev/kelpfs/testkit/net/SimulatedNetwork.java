@@ -1,5 +1,6 @@
 package dev.kelpfs.testkit.net;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -32,8 +33,10 @@ public final class SimulatedNetwork implements AutoCloseable {
     private final Path directory;
     private final int machines;
     /** Ports of the machines that have joined. Guarded by this. */
+    @GuardedBy("this")
     private final Map<Integer, List<Integer>> joined = new HashMap<>();
     /** Guarded by this. */
+    @GuardedBy("this")
     private final List<Link> links = new ArrayList<>();
 
     /** The connections from one machine to one port of another. */

@@ -1,5 +1,6 @@
 package dev.kelpfs.testkit.net;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -32,6 +33,7 @@ public final class TcpProxy implements AutoCloseable {
     private final AtomicLong cuts = new AtomicLong();
 
     /** Null while connections are refused. Guarded by this. */
+    @GuardedBy("this")
     private @Nullable Listener listener;
 
     private TcpProxy(String sender, String receiver, ServerSocket server, InetSocketAddress target) {
@@ -52,7 +54,9 @@ public final class TcpProxy implements AutoCloseable {
             throws IOException {
         ServerSocket server = bind(listen);
         TcpProxy proxy = new TcpProxy(sender, receiver, server, target);
-        proxy.listener = proxy.acceptFrom(server);
+        synchronized (proxy) {
+            proxy.listener = proxy.acceptFrom(server);
+        }
         return proxy;
     }
 

@@ -1,5 +1,6 @@
 package dev.kelpfs.cli.benchmark;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -15,13 +16,21 @@ final class Latencies {
     private static final double BUCKETS_PER_MILLI = 10;
 
     // All guarded by this.
+    @GuardedBy("this")
     private final long[] buckets = new long[BUCKETS];
+    @GuardedBy("this")
     private long[] longer = new long[16];
+    @GuardedBy("this")
     private int longerCount;
+    @GuardedBy("this")
     private long count;
+    @GuardedBy("this")
     private long sum;
+    @GuardedBy("this")
     private double sumOfSquares;
+    @GuardedBy("this")
     private long min = Long.MAX_VALUE;
+    @GuardedBy("this")
     private long max;
 
     /** In milliseconds. */
@@ -50,6 +59,7 @@ final class Latencies {
                 Math.sqrt(variance) / BUCKETS_PER_MILLI, percentiles());
     }
 
+    @GuardedBy("this")
     private Map<Integer, Double> percentiles() {
         long[] tail = Arrays.copyOf(longer, longerCount);
         Arrays.sort(tail);
@@ -62,6 +72,7 @@ final class Latencies {
     }
 
     /** The latency of the request with this rank, the shortest first. */
+    @GuardedBy("this")
     private long valueAt(long rank, long[] tail) {
         long countSoFar = 0;
         for (int i = 0; i < BUCKETS; i++) {

@@ -2,6 +2,7 @@ package dev.kelpfs.cli.logging;
 
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.Optional;
@@ -22,6 +23,7 @@ final class LineAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
     private final ReentrantLock writing = new ReentrantLock();
 
     /** Set when a file could not be written, so that this is reported only once. Guarded by {@link #writing}. */
+    @GuardedBy("writing")
     private boolean filesFailed;
 
     LineAppender(
@@ -49,6 +51,7 @@ final class LineAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
         }
     }
 
+    @GuardedBy("writing")
     private boolean write(LogFiles target, Severity severity, String line, ILoggingEvent event) {
         try {
             target.write(severity, line, event.getInstant());

@@ -1,5 +1,6 @@
 package dev.kelpfs.cli.server;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.config.Configuration;
@@ -34,7 +35,9 @@ final class ConfigurationReloader implements AutoCloseable {
     private final String whiteList;
     private final PeriodicTask certificates;
     /** Guarded by this, as the next. */
+    @GuardedBy("this")
     private final List<Part> parts = new ArrayList<>();
+    @GuardedBy("this")
     private @Nullable SecuritySettings latest;
 
     /** @param whiteList of the command line */
@@ -63,6 +66,7 @@ final class ConfigurationReloader implements AutoCloseable {
         running.forEach(part -> part.reload().run());
     }
 
+    @GuardedBy("this")
     private void readAgain() {
         try {
             Configuration fresh = configuration.readAgain();

@@ -2,6 +2,7 @@ package dev.kelpfs.console.work;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.rpc.RpcChannels;
@@ -38,6 +39,7 @@ public final class Jobs {
     private final ShellOptions options;
     private final Consumer<Job> ended;
     /** Newest first. Guarded by this. */
+    @GuardedBy("this")
     private final Deque<Job> jobs = new ArrayDeque<>();
     private int last;
 

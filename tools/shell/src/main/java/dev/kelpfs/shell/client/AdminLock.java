@@ -1,5 +1,6 @@
 package dev.kelpfs.shell.client;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.wire.master.GetAdminLockStatusRequest;
@@ -50,11 +51,16 @@ public final class AdminLock implements AutoCloseable {
     private final ReentrantLock renewal = new ReentrantLock();
 
     // Guarded by this.
+    @GuardedBy("this")
     private @Nullable Lease lease;
+    @GuardedBy("this")
     private boolean lost;
+    @GuardedBy("this")
     private @Nullable Thread renewer;
+    @GuardedBy("this")
     private String message = "";
     /** Why the latest renewal failed; empty if it did not. */
+    @GuardedBy("this")
     private String problem = "";
 
     /** The lease from the master. @param askedNanos time of the request; the ten seconds are counted from it, to be safe */

@@ -1,5 +1,6 @@
 package dev.kelpfs.shell.fs;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.shell.client.ServerCallException;
@@ -37,6 +38,7 @@ final class EntryCreation {
     private long withoutData;
     private long directories;
     private long files;
+    @GuardedBy("this")
     private Optional<FilerException> unreachable = Optional.empty();
 
     /** @param atOnce how many files are created at the same time */

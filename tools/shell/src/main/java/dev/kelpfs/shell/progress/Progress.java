@@ -1,5 +1,6 @@
 package dev.kelpfs.shell.progress;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.PeriodicTask;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -21,11 +22,17 @@ public final class Progress implements AutoCloseable {
     /** So that time goes on in a line whose work is one long call to a server. */
     private final PeriodicTask repetition;
     /** Guarded by this, as all below. */
+    @GuardedBy("this")
     private long done;
+    @GuardedBy("this")
     private long all;
+    @GuardedBy("this")
     private long bytes;
+    @GuardedBy("this")
     private long allBytes;
+    @GuardedBy("this")
     private long shownNanos;
+    @GuardedBy("this")
     private boolean closed;
 
     Progress(ProgressScreen screen, String what, String things, boolean isForProgram) {

@@ -1,5 +1,6 @@
 package dev.kelpfs.shell.progress;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.Ticker;
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -30,8 +31,10 @@ public final class ProgressScreen {
     /** How many works show their progress now. */
     private volatile int open;
     /** Guarded by this. Null until somebody has to know. */
+    @GuardedBy("this")
     private @Nullable Boolean isTerminal;
     /** Guarded by this. Whether the terminal shows a line that has to be erased. */
+    @GuardedBy("this")
     private boolean shown;
 
     /**
@@ -111,6 +114,7 @@ public final class ProgressScreen {
         open--;
     }
 
+    @GuardedBy("this")
     private void erase() {
         if (!shown) return;
         err.print(START_OF_EMPTY_LINE);
