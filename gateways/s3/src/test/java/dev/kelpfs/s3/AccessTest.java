@@ -450,7 +450,7 @@ class AccessTest {
         assertThat(anna.getBucketLifecycleConfiguration(request -> request.bucket("expiring")).rules()).containsExactly(rule);
 
         LifecycleRun run = new LifecycleRun(
-                new ObjectTree(cluster.files(), InstantSource.system(), new Random()), InstantSource.system(), LifecycleRun.DAY);
+                new ObjectTree(cluster.files(), InstantSource.system(), new Random()), LifecycleRun.DAY);
         run.runAll(Instant.now());
         assertThat(anna.listObjectsV2(request -> request.bucket("expiring")).contents()).hasSize(2);
         run.runAll(Instant.now().plus(Duration.ofDays(5)));

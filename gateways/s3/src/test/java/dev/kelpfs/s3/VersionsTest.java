@@ -281,7 +281,7 @@ class VersionsTest {
                 wanted -> wanted.objects(version("k", kept)))).errors()).hasSize(1);
         assertThat(codeOf(() -> set("locked", BucketVersioningStatus.SUSPENDED))).isEqualTo("InvalidBucketState");
         client.deleteObject(request -> request.bucket("locked").key("k"));
-        new LifecycleRun(new ObjectTree(cluster.files(), InstantSource.system(), new Random()), InstantSource.system(), LifecycleRun.DAY)
+        new LifecycleRun(new ObjectTree(cluster.files(), InstantSource.system(), new Random()), LifecycleRun.DAY)
                 .runAll(Instant.now());
         assertThat(get("locked", "k", kept)).isEqualTo("kept");
 
@@ -339,7 +339,7 @@ class VersionsTest {
         client.deleteObject(request -> request.bucket("tidy").key("gone").versionId(gone));
 
         LifecycleRun run = new LifecycleRun(
-                new ObjectTree(cluster.files(), InstantSource.system(), new Random()), InstantSource.system(), LifecycleRun.DAY);
+                new ObjectTree(cluster.files(), InstantSource.system(), new Random()), LifecycleRun.DAY);
         run.runAll(Instant.now());
         ListObjectVersionsResponse left = client.listObjectVersions(request -> request.bucket("tidy"));
         assertThat(left.versions()).hasSize(4);
@@ -361,7 +361,7 @@ class VersionsTest {
         String old = put("archive", "k", "old version");
         String latest = put("archive", "k", "latest");
         LifecycleRun run = new LifecycleRun(
-                new ObjectTree(cluster.files(), InstantSource.system(), new Random()), InstantSource.system(), LifecycleRun.DAY);
+                new ObjectTree(cluster.files(), InstantSource.system(), new Random()), LifecycleRun.DAY);
 
         run.runAll(Instant.now().plus(Duration.ofDays(12)));
         assertThat(client.headObject(request -> request.bucket("archive").key("k")).storageClassAsString()).isNull();

@@ -33,7 +33,7 @@ public final class LifecycleRun {
     private final Duration day;
 
     /** @param day how long one is for the rules */
-    public LifecycleRun(ObjectTree objects, InstantSource clock, Duration day) {
+    public LifecycleRun(ObjectTree objects, Duration day) {
         this.objects = objects;
         this.uploads = new UnfinishedUploads(objects);
         this.day = day;
@@ -42,7 +42,7 @@ public final class LifecycleRun {
     /** @param day how long one is for the rules */
     public static PeriodicTask start(ObjectTree objects, InstantSource clock, Ticker ticker, Duration day) {
         if (!day.equals(DAY)) LOG.warn("-s3.lifecycleDay: objects expire sooner than their rules say, as a day has {} s", day.toSeconds());
-        LifecycleRun run = new LifecycleRun(objects, clock, day);
+        LifecycleRun run = new LifecycleRun(objects, day);
         return new PeriodicTask("carrying out lifecycle rules", Thread.ofVirtual().name("kelp-s3-lifecycle").factory(), ticker,
                 Duration.ofNanos(day.toNanos() / RUNS_EACH_DAY), () -> run.runAll(clock.instant())).start();
     }
