@@ -2,7 +2,10 @@ package dev.kelpfs.filer.rpc;
 
 import static dev.kelpfs.filer.rpc.CallCompletion.require;
 
+import com.google.protobuf.ByteString;
+import dev.kelpfs.chunks.ContentCommit;
 import dev.kelpfs.chunks.EntryContent;
+import dev.kelpfs.chunks.WrittenContent;
 import dev.kelpfs.core.Ttl;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.entry.EntryPath;
@@ -34,16 +37,15 @@ record Modifications(Namespace names, ManifestWriter folding, FileWriter files) 
         int bytes = request.getPiecesList().stream().mapToInt(piece -> piece.getContent().size()).sum();
         require(bytes <= MAX_PIECE_BYTES, "pieces of at most " + MAX_PIECE_BYTES + " bytes in all");
         List<FileChunk> stored = new ArrayList<>();
-        boolean isWritten = false;
         try {
             Entry changed = modify(path, request, stored);
-            isWritten = true;
             return EntryOutcome.newBuilder().setEntry(ChunkIds.withText(changed)).build();
         } catch (NamespaceException refused) {
             return EntryOutcome.newBuilder()
                     .setRefusal(EntryTransaction.kind(refused)).setReason(String.valueOf(refused.getMessage())).build();
         } finally {
-            if (!isWritten) files.discard(stored);
+            // Non-empty only if the request failed before the commit was attempted.
+            files.discard(stored);
         }
     }
 
@@ -72,17 +74,25 @@ record Modifications(Namespace names, ManifestWriter folding, FileWriter files) 
         List<FileChunk> added = new ArrayList<>(request.getChunksList());
         added.addAll(stored.subList(before.size(), stored.size()));
         WriteOptions options = WriteOptions.DEFAULT.withoutParents().from(new Origin(request.getSignaturesList(), false));
-        Written written = names.edit(path, current -> {
+        Written written = commit(stored, _ -> names.edit(path, current -> {
             Entry file = current.orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path));
             if (!changesData) return ModifiedEntry.of(file, request, added);
             if (!file.getContent().equals(seen.getContent())) {
                 throw new NamespaceException(Reason.BUSY, path + " was replaced at the same time; try again");
             }
             return ModifiedEntry.of(file.toBuilder().clearContent().addAllChunks(before).build(), request, added);
-        }, request.getDurable() ? options.durably() : options);
+        }, request.getDurable() ? options.durably() : options));
         folding.written(path, written.entry());
         if (request.getDurable() && written.event().isEmpty()) return names.change(List.of(path), changes -> syncUnchanged(changes, path));
         return written.entry();
+    }
+
+    /** Runs the commit and takes ownership of the chunks, clearing the list. They are deleted only if the commit definitely failed. */
+    private Written commit(List<FileChunk> stored, ContentCommit.Step<WrittenContent, Written, NamespaceException> step)
+            throws NamespaceException, IOException {
+        WrittenContent content = new WrittenContent(stored, stored.stream().mapToLong(FileChunk::getSize).sum(), ByteString.EMPTY);
+        stored.clear();
+        return ContentCommit.run(content, unused -> files.discard(unused.chunks()), prepared -> prepared, step);
     }
 
     /** What was written before is synced with what is written now. */

@@ -1,6 +1,7 @@
 package dev.kelpfs.filer.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.ChunkMemory;
@@ -27,11 +28,13 @@ import dev.kelpfs.namespace.rules.DefaultPlacement;
 import dev.kelpfs.namespace.rules.PathPlacement;
 import dev.kelpfs.namespace.rules.PathRules;
 import dev.kelpfs.namespace.store.MemoryStore;
+import dev.kelpfs.namespace.store.StoreChange;
 import dev.kelpfs.testkit.Seed;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.GetFilerConfigurationResponse;
 import dev.kelpfs.wire.kelp.ContentPiece;
 import dev.kelpfs.wire.kelp.ContentWrite;
+import dev.kelpfs.wire.kelp.EntryModification;
 import dev.kelpfs.wire.kelp.EntryOutcome;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
@@ -48,6 +51,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** Pieces that a single writer adds to its file. */
@@ -88,6 +92,36 @@ class ContentWriteTest {
         } finally {
             over.countDown();
             other.get();
+        }
+    }
+
+    @Test
+    void modifyKeepsChunksWhenTheCommitOutcomeIsUnknown() throws Exception {
+        AtomicBoolean losesAcknowledgement = new AtomicBoolean();
+        MemoryStore store = new MemoryStore() {
+            @Override
+            public synchronized void apply(List<StoreChange> changes) throws IOException {
+                super.apply(changes);
+                if (losesAcknowledgement.getAndSet(false)) throw new IOException("connection lost after commit");
+            }
+        };
+        Chunks chunks = new Chunks();
+        ChunkWriter writer = new ChunkWriter(chunks, new ChunkMemory(128 << 10), Runnable::run, new SecureRandom());
+        ChangeLog log = ChangeLog.open(store, InstantSource.system(), new Random(1));
+        PathPlacement placement = new PathPlacement(() -> PathRules.NONE, path -> Optional.empty(), DefaultPlacement.NONE);
+        try (Namespace namespace = Namespace.open(
+                store, log, InstantSource.system(), new BucketPaths(EntryPath.parse("/buckets")), () -> PathRules.NONE)) {
+            Modifications modifications = new Modifications(namespace, new ManifestWriter(namespace, writer, placement, false),
+                    new FileWriter(writer, namespace, placement, new FileWriter.Settings(4 << 20, 0, false), InstantSource.system()));
+            namespace.create(PATH, Entry.getDefaultInstance(), WriteOptions.DEFAULT);
+            EntryModification request = EntryModification.newBuilder().setPath(PATH.toString())
+                    .addPieces(ContentPiece.newBuilder().setContent(ByteString.copyFromUtf8("data"))).build();
+
+            losesAcknowledgement.set(true);
+            assertThatThrownBy(() -> modifications.modify(request)).isInstanceOf(IOException.class);
+
+            assertThat(store.find(PATH).orElseThrow().getChunksList()).hasSize(1);
+            assertThat(chunks.stored).hasSize(1);
         }
     }
 
