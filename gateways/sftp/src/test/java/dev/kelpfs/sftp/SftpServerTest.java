@@ -79,8 +79,9 @@ class SftpServerTest {
         String encoded = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(pair.getPrivate().getEncoded());
         Files.writeString(key, "-----BEGIN PRIVATE KEY-----\n" + encoded + "\n-----END PRIVATE KEY-----\n");
         String users = """
-                [{"Username": "alice", "Password": "%s", "PublicKeys": ["%s"], "HomeDir": "/home/a", "Uid": 1001, "Gid": 1002}]
-                """.formatted(PASSWORD, PublicKeyEntry.toString(pair.getPublic()));
+                [{"Username": "alice", "Password": "%s", "PublicKeys": ["%s"], "HomeDir": "/home/a", "Uid": 1001, "Gid": 1002},
+                 {"Username": "uploader", "Password": "%s", "HomeDir": "/inbox", "Permissions": {"/inbox": ["write", "list"]}}]
+                """.formatted(PASSWORD, PublicKeyEntry.toString(pair.getPublic()), PASSWORD);
         SftpConfig config = new SftpConfig(LOOPBACK, Identities.NONE, () -> UsersFile.parse(users), List.of(), List.of(),
                 new SftpConfig.Logins(Set.of("password", "publickey"), 6, "", Duration.ofMinutes(2), Duration.ofSeconds(5)));
         runtime = new ClusterRuntime(RealDisk.create());
@@ -258,6 +259,23 @@ class SftpServerTest {
     @Test
     void aWrongPasswordIsRejected() {
         assertThatThrownBy(() -> login("wrong")).hasMessageContaining("No more authentication methods");
+    }
+
+    @Test
+    void writeOnlyUserCannotReadThroughAReadWriteHandle() throws Exception {
+        try (ClientSession session = CLIENT.connect("uploader", HOST, port).verify(Await.LONGEST).getSession()) {
+            session.addPasswordIdentity(PASSWORD);
+            session.auth().verify(Await.LONGEST);
+            try (SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
+                try (SftpClient.CloseableHandle upload = files.open("secret", OpenMode.Read, OpenMode.Write, OpenMode.Create)) {
+                    files.write(upload, 0, new byte[] {1, 2, 3});
+                }
+                assertStatus(SftpConstants.SSH_FX_PERMISSION_DENIED, () -> files.open("secret", OpenMode.Read));
+                try (SftpClient.CloseableHandle file = files.open("secret", OpenMode.Read, OpenMode.Write)) {
+                    assertThatThrownBy(() -> files.read(file, 0, new byte[3])).isInstanceOf(SftpException.class);
+                }
+            }
+        }
     }
 
     private static void assertStatus(int status, ThrowingCallable request) {

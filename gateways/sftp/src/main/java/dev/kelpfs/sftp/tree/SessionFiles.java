@@ -146,9 +146,9 @@ public final class SessionFiles {
         Place place = links.resolve(path, true);
         EntryPath at = place.path();
         boolean writes = options.contains(StandardOpenOption.WRITE) || options.contains(StandardOpenOption.APPEND);
-        boolean reads = !writes || options.contains(StandardOpenOption.READ);
-        if (writes) require(Use.WRITE, at);
-        if (reads && (!writes || !user.rights().allow(Use.WRITE, at))) require(Use.READ, at);
+        require(writes ? Use.WRITE : Use.READ, at);
+        // A write-only user may upload with a client that opens files read-write, but gets a write-only handle.
+        boolean reads = !writes || (options.contains(StandardOpenOption.READ) && user.rights().allow(Use.READ, at));
         boolean isExclusive = options.contains(StandardOpenOption.CREATE_NEW);
         Optional<Entry> found = place.entry();
         if (found.isPresent() && isExclusive) throw new FileAlreadyExistsException(shown(path));
