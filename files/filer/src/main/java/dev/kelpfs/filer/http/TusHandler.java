@@ -162,6 +162,8 @@ final class TusHandler {
             EntryPath path = uploadPath(address.substring(at));
             Entry part = find(path);
             TusUpload upload = TusUpload.of(part);
+            tokens.require(request, List.of(upload.target()));
+            if (!upload.isPartial()) throw new HttpException(400, address + " is not a partial upload");
             if (TusUpload.offset(part) != upload.bytes()) throw new HttpException(400, address + " is not complete");
             if (!upload.ttl().equals(ttl)) {
                 throw new HttpException(400, address + " was sent for " + upload.target() + ", where files have another time to live"

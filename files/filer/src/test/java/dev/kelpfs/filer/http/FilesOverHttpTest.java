@@ -8,7 +8,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.kelpfs.filer.FilerCluster;
 import dev.kelpfs.filer.FilerConfig;
 import dev.kelpfs.rpc.RpcChannels;
+import dev.kelpfs.serving.SecuritySettings;
 import dev.kelpfs.serving.Server;
+import dev.kelpfs.serving.TokenSettings;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.Seed;
 import dev.kelpfs.testkit.TestDirectory;
@@ -21,14 +23,18 @@ import dev.kelpfs.wire.filer.SeaweedFilerGrpc;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -481,5 +487,43 @@ class FilesOverHttpTest {
         assertThat(answer.headers())
                 .hasEntrySatisfying("access-control-allow-methods", methods -> assertThat(methods).contains("PATCH"))
                 .hasEntrySatisfying("access-control-allow-headers", headers -> assertThat(headers).contains("Authorization"));
+    }
+
+    @Test
+    void tusConcatenationRejectsUploadsThatAreNotPartial() throws IOException {
+        String upload = send("POST", "/.tus/regular", "", "Tus-Resumable", "1.0.0", "Upload-Length", "1").headers().get("location");
+
+        RawResponse response = send("POST", "/.tus/joined", "", "Tus-Resumable", "1.0.0", "Upload-Concat", "final;" + upload);
+
+        assertThat(response.status()).isEqualTo(400);
+        assertThat(response.text()).contains("is not a partial upload");
+    }
+
+    @Test
+    void tusConcatenationRequiresATokenForEveryPart() throws Exception {
+        String key = "0123456789abcdef0123456789abcdef";
+        Server secured = cluster.filer("secured", config -> config.withSecurity(
+                new SecuritySettings(TokenSettings.NONE, new TokenSettings(key, 60, "", 60), List.of())));
+        String address = secured.address().http();
+        String alice = bearerToken(key, "/alice");
+        String part = RawHttpClient.send(address, "POST", "/.tus/alice/part",
+                Map.of("Tus-Resumable", "1.0.0", "Authorization", alice, "Upload-Concat", "partial", "Upload-Length", "0"), new byte[0])
+                .headers().get("location");
+        Map<String, String> headers = new LinkedHashMap<>(Map.of("Tus-Resumable", "1.0.0", "Upload-Concat", "final;" + part));
+
+        headers.put("Authorization", bearerToken(key, "/eve"));
+        assertThat(RawHttpClient.send(address, "POST", "/.tus/eve/file", headers, new byte[0]).status()).isEqualTo(401);
+        headers.put("Authorization", alice);
+        assertThat(RawHttpClient.send(address, "POST", "/.tus/alice/file", headers, new byte[0]).status()).isEqualTo(201);
+    }
+
+    private static String bearerToken(String key, String allowedPrefix) throws GeneralSecurityException {
+        Base64.Encoder base64 = Base64.getUrlEncoder().withoutPadding();
+        String claims = "{\"allowed_prefixes\":[\"" + allowedPrefix + "\"]}";
+        String unsigned = base64.encodeToString("{\"alg\":\"HS256\",\"typ\":\"JWT\"}".getBytes(UTF_8))
+                + "." + base64.encodeToString(claims.getBytes(UTF_8));
+        Mac mac = Mac.getInstance("HmacSHA256");
+        mac.init(new SecretKeySpec(key.getBytes(UTF_8), "HmacSHA256"));
+        return "Bearer " + unsigned + "." + base64.encodeToString(mac.doFinal(unsigned.getBytes(UTF_8)));
     }
 }
