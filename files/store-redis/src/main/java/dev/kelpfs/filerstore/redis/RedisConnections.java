@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLParameters;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.ConnectionPoolConfig;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -101,6 +102,10 @@ final class RedisConnections implements AutoCloseable {
         if (!password.isEmpty()) client.password(password);
         if (settings.flag("enable_tls", false)) {
             client.ssl(true).sslSocketFactory(settings.tls("ca_cert_path", "client_cert_path", "client_key_path").getSocketFactory());
+            // Jedis does not verify the hostname by default.
+            SSLParameters parameters = new SSLParameters();
+            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+            client.sslParameters(parameters);
         }
         return client;
     }
