@@ -6,6 +6,7 @@ import dev.kelpfs.wire.kelp.ChangeRegistry;
 import dev.kelpfs.wire.kelp.FoundCluster;
 import dev.kelpfs.wire.kelp.MasterCommand;
 import dev.kelpfs.wire.kelp.MissingVolume;
+import dev.kelpfs.wire.kelp.RegisteredFiler;
 import dev.kelpfs.wire.kelp.RegisteredNode;
 import dev.kelpfs.wire.kelp.RegisteredReplica;
 import dev.kelpfs.wire.kelp.RegisteredShards;
@@ -47,7 +48,8 @@ public final class StateCommands {
     }
 
     public static MasterCommand changeRegistry(ChangeRegistry change) {
-        return command().setChangeRegistry(change).build();
+        int version = change.getForgottenNodesCount() > 0 ? FORGETS_NODES : MasterState.FIRST_VERSION;
+        return command().setVersion(version).setChangeRegistry(change).build();
     }
 
     /** Removes a node that an administrator declared gone for good. */
@@ -61,9 +63,12 @@ public final class StateCommands {
      */
     public static List<MasterCommand> changesOfRegistry(ChangeRegistry change) {
         int items = change.getNodesCount() + change.getReplicasCount() + change.getRemovedReplicasCount() + change.getShardsCount()
-                + change.getMissingCount();
+                + change.getMissingCount() + change.getForgottenNodesCount() + change.getFilersCount();
         if (items <= ITEMS_IN_ONE) return List.of(changeRegistry(change));
         List<MasterCommand> commands = new ArrayList<>();
+        for (List<String> forgotten : parts(change.getForgottenNodesList())) {
+            commands.add(changeRegistry(ChangeRegistry.newBuilder().addAllForgottenNodes(forgotten).build()));
+        }
         for (List<RegisteredNode> nodes : parts(change.getNodesList())) {
             commands.add(changeRegistry(ChangeRegistry.newBuilder().addAllNodes(nodes).build()));
         }
@@ -78,6 +83,9 @@ public final class StateCommands {
         }
         for (List<RegisteredShards> shards : parts(change.getShardsList())) {
             commands.add(changeRegistry(ChangeRegistry.newBuilder().addAllShards(shards).build()));
+        }
+        for (List<RegisteredFiler> filers : parts(change.getFilersList())) {
+            commands.add(changeRegistry(ChangeRegistry.newBuilder().addAllFilers(filers).build()));
         }
         return commands;
     }

@@ -7,6 +7,7 @@ import dev.kelpfs.testkit.Seed;
 import dev.kelpfs.wire.kelp.ChangeRegistry;
 import dev.kelpfs.wire.kelp.MasterCommand;
 import dev.kelpfs.wire.kelp.MasterSnapshot;
+import dev.kelpfs.wire.kelp.RegisteredFiler;
 import dev.kelpfs.wire.kelp.RegisteredNode;
 import dev.kelpfs.wire.kelp.RegisteredReplica;
 import dev.kelpfs.wire.kelp.RegisteredShards;
@@ -156,5 +157,20 @@ class MasterStateTest {
         assertThatThrownBy(() -> state.apply(1, newer)).isInstanceOf(UnknownVersionException.class).hasMessageContaining("newer");
         assertThat(state.appliedIndex()).isZero();
         assertThatThrownBy(() -> MasterState.restore(MasterSnapshot.getDefaultInstance())).isInstanceOf(UnknownVersionException.class);
+    }
+
+    @Test
+    void splittingARegistryChangeKeepsFilersAndForgottenNodes() throws Exception {
+        ChangeRegistry.Builder change = ChangeRegistry.newBuilder().addForgottenNodes("removed")
+                .addFilers(RegisteredFiler.newBuilder().setStore(1).setGroup("group").setAddress("filer:8888"));
+        for (int id = 0; id < 3001; id++) change.addNodes(RegisteredNode.newBuilder().setId("node" + id));
+        MasterState state = new MasterState();
+        state.apply(1, StateCommands.changeRegistry(
+                ChangeRegistry.newBuilder().addNodes(RegisteredNode.newBuilder().setId("removed")).build()));
+
+        for (MasterCommand part : StateCommands.changesOfRegistry(change.build())) state.apply(state.appliedIndex() + 1, part);
+
+        assertThat(state.snapshot().getFilersList()).isEqualTo(change.getFilersList());
+        assertThat(state.snapshot().getNodesList()).hasSize(3001).noneMatch(node -> node.getId().equals("removed"));
     }
 }
