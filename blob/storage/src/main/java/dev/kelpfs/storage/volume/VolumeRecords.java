@@ -144,8 +144,8 @@ public final class VolumeRecords {
      * written.
      */
     public long lastAppendEpochNanos() throws IOException {
-        FileGeneration generation = volume.acquire();
-        if (generation == null || volume.version() != RecordVersion.V3) return EpochNanos.of(volume.numbers().modifiedEpochSeconds(), 0);
+        FileGeneration generation = volume.version() == RecordVersion.V3 ? volume.acquire() : null;
+        if (generation == null) return EpochNanos.of(volume.numbers().modifiedEpochSeconds(), 0);
         try {
             return volume.guarded(() -> new AppendTimes(generation, volume.log().idxEnd() / IndexRow.BYTES).last());
         } finally {

@@ -3,6 +3,7 @@ package dev.kelpfs.storage.volume;
 import static dev.kelpfs.storage.volume.Volumes.FILES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kelpfs.core.ReplicaPlacement;
 import dev.kelpfs.core.Ttl;
@@ -170,6 +171,18 @@ class AppendTimesTest {
         put(volume, 1, 10);
         put(volume, 2, 20);
         assertThat(after(volume, 1_000)).hasSize(2);
+    }
+
+    @Test
+    void unmountClosesAVersion2VolumeAfterItsLastAppendTimeWasRead() throws Exception {
+        Volumes.createFiles(disk, RecordVersion.V2);
+        Volume volume = VolumeOpener.open(context(), FILES).orElseThrow();
+        DiskFile dat = volume.log().generation.dat;
+
+        volume.records().lastAppendEpochNanos();
+        volume.unmount(true);
+
+        assertThatThrownBy(() -> dat.read(ByteBuffer.allocate(1), 0)).isInstanceOf(IOException.class);
     }
 
     @Test
