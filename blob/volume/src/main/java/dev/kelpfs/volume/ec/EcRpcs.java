@@ -53,6 +53,7 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -193,7 +194,8 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
             coded.changed(name.id());
             volumesChanged.run();
             if (mounted != wanted) {
-                throw failed("shards " + List.of(ShardBits.numbers(wanted & ~mounted)) + " of volume " + name.id() + " are not found here");
+                String missing = Arrays.toString(ShardBits.numbers(wanted & ~mounted));
+                throw failed("shards " + missing + " of volume " + name.id() + " are not found here");
             }
             return VolumeEcShardsMountResponse.getDefaultInstance();
         });
