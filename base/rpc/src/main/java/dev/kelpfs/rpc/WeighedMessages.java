@@ -101,7 +101,8 @@ final class WeighedMessages {
 
         @Override
         public long skip(long count) throws IOException {
-            return read(new byte[(int) Math.min(count, MessageMemory.FREE_BYTES)]);
+            if (count <= 0) return 0;
+            return Math.max(0, read(new byte[(int) Math.min(count, MessageMemory.FREE_BYTES)]));
         }
     }
 
