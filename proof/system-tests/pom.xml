@@ -21,6 +21,8 @@
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-client</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filer-client</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-testkit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-nio</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-hadoop</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <!-- Not on the class path; the tests start its distribution, so it must be built first. -->
     <dependency>
       <groupId>dev.kelpfs</groupId>
@@ -40,6 +42,8 @@
     <dependency><groupId>org.apache.sshd</groupId><artifactId>sshd-sftp</artifactId><scope>test</scope></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>url-connection-client</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.hadoop</groupId><artifactId>hadoop-client-api</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.hadoop</groupId><artifactId>hadoop-client-runtime</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

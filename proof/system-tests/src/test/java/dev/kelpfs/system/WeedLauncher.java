@@ -14,6 +14,8 @@ final class WeedLauncher {
     private static final String DIST = "KELP_DIST";
     private static final Path ROOT = Path.of("").toAbsolutePath().getParent().getParent();
     private static final Path BUILT = ROOT.resolve("tools/cli/target/dist");
+    /** Training takes over a minute, so only the integration tier enables it. Existing caches are used either way. */
+    private static final boolean TRAIN_AOT_CACHES = Boolean.getBoolean("kelp.aot");
 
     private WeedLauncher() {}
 
@@ -45,9 +47,18 @@ final class WeedLauncher {
         command.add(program());
         command.addAll(arguments);
         // Some hundred servers start, and do not live long enough for the gain.
-        ProcessPlan plan = ProcessPlan.of(name, directory, command)
+        ProcessPlan plan = withFastStartup(ProcessPlan.of(name, directory, command))
                 .withEnvironment("WARMUP", "false").withEnvironment("VOLUME_WARMUP", "false");
         return dist().map(dist -> plan.withEnvironment(DIST, dist)).orElse(plan);
+    }
+
+    /**
+     * Disables the C2 compiler in the fast tier, where processes exit before it pays off. The launcher ignores the AOT caches when
+     * given this option, so it is only set if there are none.
+     */
+    private static ProcessPlan withFastStartup(ProcessPlan plan) {
+        if (TRAIN_AOT_CACHES || Files.isDirectory(BUILT.resolve("aot")) || System.getenv("KELP_JAVA_OPTS") != null) return plan;
+        return plan.withEnvironment("KELP_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
     }
 
     /** The launcher itself. */
@@ -58,7 +69,7 @@ final class WeedLauncher {
     /** The value of {@code KELP_DIST}. An existing one is kept; without a build, the launcher creates one. */
     static Optional<String> dist() {
         if (System.getenv(DIST) != null || !Files.isDirectory(BUILT)) return Optional.empty();
-        Caches.areThere();
+        if (TRAIN_AOT_CACHES) Caches.areThere();
         return Optional.of(BUILT.toString());
     }
 }
