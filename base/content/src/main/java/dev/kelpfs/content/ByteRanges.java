@@ -65,7 +65,7 @@ public final class ByteRanges {
             // Saturates, because the sum of a thousand ranges can overflow.
             sum = sum + to - from < 0 ? Long.MAX_VALUE : sum + to - from;
         }
-        if (items == 0 || sum > total || items > 1 && rules == RangeRules.SINGLE) return new Requested.Whole();
+        if (items == 0 || sum > total || (items > 1 && rules == RangeRules.SINGLE)) return new Requested.Whole();
         return switch (ranges.size()) {
             case 0 -> new Requested.Unsatisfiable();
             case 1 -> new Requested.One(ranges.get(0));
@@ -74,7 +74,7 @@ public final class ByteRanges {
     }
 
     private static boolean isMalformed(long first, long last) {
-        return first == MALFORMED || last == MALFORMED || first == ABSENT && last == ABSENT || last != ABSENT && first > last;
+        return first == MALFORMED || last == MALFORMED || (first == ABSENT && last == ABSENT) || (last != ABSENT && first > last);
     }
 
     /** Decimal digits only; a number too large for a long is the largest long. */

@@ -20,7 +20,7 @@ public final class ContentDisposition {
         boolean token = true;
         for (int i = 0; i < name.length(); i++) {
             char c = name.charAt(i);
-            if (c >= 0x7f || c < ' ' && c != '\t') return start + "*=utf-8''" + percentEncoded(name);
+            if (c >= 0x7f || (c < ' ' && c != '\t')) return start + "*=utf-8''" + percentEncoded(name);
             if (!isTokenChar(c)) token = false;
         }
         return token ? start + "=" + name : start + "=" + quoted(name);

@@ -80,7 +80,7 @@ public final class InFlightLimiter {
 
     @GuardedBy("lock")
     private boolean exceedsLimits() {
-        return limitBytes > 0 && inFlightBytes > limitBytes || limitRequests > 0 && inFlight >= limitRequests;
+        return (limitBytes > 0 && inFlightBytes > limitBytes) || (limitRequests > 0 && inFlight >= limitRequests);
     }
 
     /** Bytes of the requests that were admitted and have not ended. */

@@ -32,7 +32,7 @@ public final class CrossSiteRequests {
             // Over plain HTTP, browsers do not say which page a GET comes from.
             boolean isUnclear = request.isRead() && request.header(SITE).isEmpty()
                     && request.header(HttpHeaderNames.USER_AGENT).filter(name -> name.startsWith("Mozilla/")).isPresent();
-            if (isUnclear || request.isRead() && isForeign(request)) requireAdmitted(request, origin -> false);
+            if (isUnclear || (request.isRead() && isForeign(request))) requireAdmitted(request, origin -> false);
             handler.handle(exchange);
         };
     }

@@ -79,7 +79,7 @@ final class HttpExchange implements Exchange {
 
     @Override
     public void offload(Executor pool, Callable<Response> work) {
-        start(pool, () -> runBlocking(unused -> work.call()));
+        start(pool, () -> runBlocking(_ -> work.call()));
     }
 
     @Override

@@ -132,7 +132,7 @@ final class IncomingBody {
             discardedBytes += bytes;
             return discardedBytes > drainBytes ? Accepted.TOO_MUCH_DISCARDED : Accepted.YES;
         }
-        if (receivedBytes > maxBodyBytes || mode == Mode.COLLECTING && receivedBytes > maxCollectBytes) {
+        if (receivedBytes > maxBodyBytes || (mode == Mode.COLLECTING && receivedBytes > maxCollectBytes)) {
             piece.release();
             return Accepted.TOO_LARGE;
         }

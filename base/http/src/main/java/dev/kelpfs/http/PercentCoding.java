@@ -25,7 +25,7 @@ public final class PercentCoding {
         StringBuilder out = new StringBuilder(path.length() + 8);
         for (byte b : path.getBytes(StandardCharsets.UTF_8)) {
             char c = (char) (b & 0xff);
-            boolean plain = c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || PLAIN_IN_PATH.indexOf(c) >= 0;
+            boolean plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || PLAIN_IN_PATH.indexOf(c) >= 0;
             if (plain) out.append(c);
             else out.append('%').append(HEX[c >> 4]).append(HEX[c & 15]);
         }
@@ -55,7 +55,7 @@ public final class PercentCoding {
     private static boolean isPlain(String raw, boolean plusIsBlank) {
         for (int i = 0; i < raw.length(); i++) {
             char c = raw.charAt(i);
-            if (c == '%' || c >= 0x80 || plusIsBlank && c == '+') return false;
+            if (c == '%' || c >= 0x80 || (plusIsBlank && c == '+')) return false;
         }
         return true;
     }

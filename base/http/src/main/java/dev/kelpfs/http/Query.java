@@ -87,7 +87,7 @@ public final class Query {
         if (name.isEmpty() || value.isEmpty()) {
             return Optional.of("a % without two hex digits in the query (\"" + part + "\")");
         }
-        values.computeIfAbsent(name.get(), unused -> new ArrayList<>(1)).add(value.get());
+        values.computeIfAbsent(name.get(), _ -> new ArrayList<>(1)).add(value.get());
         return Optional.empty();
     }
 }

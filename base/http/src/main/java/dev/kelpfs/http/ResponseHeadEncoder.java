@@ -116,7 +116,7 @@ final class ResponseHeadEncoder {
     private void replaceControlCharacters(int start) {
         for (int i = start; i < length; i++) {
             byte b = bytes[i];
-            if (b >= 0 && b < ' ' && b != '\t' || b == 0x7f) bytes[i] = ' ';
+            if ((b >= 0 && b < ' ' && b != '\t') || b == 0x7f) bytes[i] = ' ';
         }
     }
 

@@ -48,7 +48,7 @@ final class ResponseWriter {
                 long given = exchange.isHead() ? response.headLengthOrNotGiven() : Response.NOT_GIVEN;
                 writeHead(exchange, response, keepAlive, bodyAllowed ? Math.max(0, given) : NO_LENGTH);
             }
-            case ResponseBody.Stream(long length, BodyWriter unused) ->
+            case ResponseBody.Stream(long length, BodyWriter _) ->
                 writeHead(exchange, response, keepAlive, bodyAllowed && length >= 0 ? length : NO_LENGTH);
             case ResponseBody.Bytes(ByteBuf bytes) -> {
                 if (sendsBody(exchange, response)) {

@@ -198,7 +198,7 @@ public final class Routes implements EventLoopHandler {
 
         private static Route route(Map<String, Route> routes, String path) {
             if (!path.startsWith("/")) throw new IllegalArgumentException("a path starts with /, got \"" + path + "\"");
-            return routes.computeIfAbsent(path, unused -> new Route());
+            return routes.computeIfAbsent(path, _ -> new Route());
         }
     }
 }

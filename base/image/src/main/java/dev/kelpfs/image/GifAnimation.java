@@ -135,6 +135,6 @@ record GifAnimation(int width, int height, int frames) {
     }
 
     private static int size(byte[] file, int at) {
-        return file[at] & 0xff | (file[at + 1] & 0xff) << 8;
+        return (file[at] & 0xff) | (file[at + 1] & 0xff) << 8;
     }
 }

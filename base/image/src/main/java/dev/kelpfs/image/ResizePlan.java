@@ -26,8 +26,8 @@ record ResizePlan(Part part, int width, int height) {
         Part part = cut
                 ? new Part(request.left(), request.top(), request.right() - request.left(), request.bottom() - request.top())
                 : new Part(0, 0, width, height);
-        boolean resized = request.width() > 0 && part.width > request.width()
-                || request.height() > 0 && part.height > request.height();
+        boolean resized = (request.width() > 0 && part.width > request.width())
+                || (request.height() > 0 && part.height > request.height());
         if (resized) return Optional.of(resized(request, part));
         return cut ? Optional.of(new ResizePlan(part, part.width, part.height)) : Optional.empty();
     }

@@ -42,7 +42,7 @@ public record ResizeRequest(int left, int top, int right, int bottom, int width,
 
     /** Whether the request could change an image of this format. */
     public boolean changes(ImageFormat format) {
-        return hasSize() || hasCrop() && format.supportsCrop();
+        return hasSize() || (hasCrop() && format.supportsCrop());
     }
 
     boolean hasSize() {

@@ -107,7 +107,7 @@ final class ObjectWeight {
 
     /** Whether the parser takes it for this field; it keeps others as unknown ones. */
     private static boolean hasForm(FieldDescriptor field, int form) {
-        return form == field.getLiteType().getWireType() || field.isPackable() && form == WireFormat.WIRETYPE_LENGTH_DELIMITED;
+        return form == field.getLiteType().getWireType() || (field.isPackable() && form == WireFormat.WIRETYPE_LENGTH_DELIMITED);
     }
 
     private void content(long length) {

@@ -26,7 +26,7 @@ public final class PlainCounter implements Collector {
 
     /** The series with these labels. Frequent callers should keep it. */
     public LongAdder series(Labels labels) {
-        return counts.computeIfAbsent(labels, unused -> new LongAdder());
+        return counts.computeIfAbsent(labels, _ -> new LongAdder());
     }
 
     /** Counts an event. @param labels names and values, in turns */
@@ -38,7 +38,7 @@ public final class PlainCounter implements Collector {
     public MetricSnapshot collect() {
         UnknownSnapshot.Builder snapshot = UnknownSnapshot.builder().name(name).help(help);
         counts.forEach((labels, count) ->
-                snapshot.dataPoint(UnknownDataPointSnapshot.builder().labels(labels).value(count.sum()).build()));
+                snapshot.dataPoint(UnknownDataPointSnapshot.builder().labels(labels).value((double) count.sum()).build()));
         return snapshot.build();
     }
 }

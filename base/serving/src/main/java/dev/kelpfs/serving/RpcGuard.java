@@ -49,11 +49,11 @@ final class RpcGuard implements ServerInterceptor {
 
     private @Nullable Status refusal(ServerCall<?, ?> call, Metadata headers) {
         InetAddress address = address(call);
-        boolean isListed = access.whiteList().admitsAll() || address != null && access.whiteList().admits(address);
+        boolean isListed = access.whiteList().admitsAll() || (address != null && access.whiteList().admits(address));
         RpcRights callers = RpcRights.of(call.getMethodDescriptor().getFullMethodName()).callers();
         boolean hasProof = hasCertificate(call) || access.calls().admits(CallToken.of(headers));
         if (access.trustsNetwork()) {
-            if (callers == RpcRights.KNOWN || callers == RpcRights.LISTED && isListed) return null;
+            if (callers == RpcRights.KNOWN || (callers == RpcRights.LISTED && isListed)) return null;
             if (callers == RpcRights.LISTED) return unlisted(call);
             // A white list of SeaweedFS names clients and not the servers, whose tokens say who they are.
             if (hasProof) return null;

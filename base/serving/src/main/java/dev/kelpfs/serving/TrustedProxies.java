@@ -42,7 +42,7 @@ public final class TrustedProxies {
     }
 
     private boolean isOne(InetAddress address) {
-        return address.isLoopbackAddress() || networks.isPresent() && networks.get().admits(address);
+        return address.isLoopbackAddress() || (networks.isPresent() && networks.get().admits(address));
     }
 
     /**

@@ -318,7 +318,7 @@ final class MasterClient implements AutoCloseable {
         return code == Status.Code.UNAVAILABLE
                 || code == Status.Code.RESOURCE_EXHAUSTED
                 || code == Status.Code.DEADLINE_EXCEEDED
-                || code == Status.Code.CANCELLED && !Thread.currentThread().isInterrupted()
+                || (code == Status.Code.CANCELLED && !Thread.currentThread().isInterrupted())
                 || NotLeader.is(failed.getStatus());
     }
 

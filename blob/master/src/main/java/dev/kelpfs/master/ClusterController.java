@@ -278,7 +278,7 @@ final class ClusterController implements AutoCloseable {
     }
 
     private boolean isAdopting() {
-        return inherited || founded && volumeIds.hasSeenForeignVolumes();
+        return inherited || (founded && volumeIds.hasSeenForeignVolumes());
     }
 
     /**

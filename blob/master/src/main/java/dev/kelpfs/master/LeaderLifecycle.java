@@ -54,7 +54,7 @@ final class LeaderLifecycle implements AutoCloseable {
     }
 
     void start() {
-        log.onLeadership(unused -> checkSoon());
+        log.onLeadership(_ -> checkSoon());
         worker.start();
     }
 

@@ -114,8 +114,8 @@ final class DataDirectory {
             String known = StandardCharsets.UTF_8.decode(text.flip()).toString().strip();
             if (!known.isEmpty()) return known;
             // Sets version 4 and variant 2, which mark a random UUID.
-            long high = random.nextLong() & ~0xf000L | 0x4000L;
-            long low = random.nextLong() & ~(3L << 62) | 2L << 62;
+            long high = (random.nextLong() & ~0xf000L) | 0x4000L;
+            long low = (random.nextLong() & ~(3L << 62)) | 2L << 62;
             String fresh = new UUID(high, low).toString();
             file.write(ByteBuffer.wrap(fresh.getBytes(StandardCharsets.UTF_8)), 0);
             file.sync();
@@ -271,7 +271,7 @@ final class DataDirectory {
 
     private void applySpace() {
         boolean nowLow = options.minFreeSpace().isViolatedBy(space) || space.freeBytes() < fullBelowBytes
-                || low && space.freeBytes() < options.minFreeSpace().enoughAgainBytes(space.totalBytes());
+                || (low && space.freeBytes() < options.minFreeSpace().enoughAgainBytes(space.totalBytes()));
         if (!nowLow) fullBelowBytes = 0;
         boolean hasChanged = nowLow != low;
         if (hasChanged) {

@@ -78,7 +78,7 @@ final class FullDiskVacuum {
             LOG.debug("{} on a full disk is not vacuumed: {}", volume, compacted);
             return false;
         }
-        if (!stopping.getAsBoolean() && vacuum.commit(volume) instanceof CommitResult.Committed(_, long datBytes, _)) {
+        if (!stopping.getAsBoolean() && vacuum.commit(volume) instanceof CommitResult.Committed(var _, long datBytes, var _)) {
             LOG.info("vacuumed {}, as its disk is full; it has {} bytes now", volume, datBytes);
             return true;
         }

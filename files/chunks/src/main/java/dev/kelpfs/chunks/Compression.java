@@ -58,9 +58,9 @@ final class Compression {
         int semicolon = mime.indexOf(';');
         String type = (semicolon < 0 ? mime : mime.substring(0, semicolon)).strip();
         return type.startsWith("text/")
-                || type.startsWith("application/") && (type.endsWith("xml") || type.endsWith("script") || type.endsWith("json"))
+                || (type.startsWith("application/") && (type.endsWith("xml") || type.endsWith("script") || type.endsWith("json")))
                 || type.equals("image/svg+xml")
-                || type.startsWith("audio/") && type.contains("wav");
+                || (type.startsWith("audio/") && type.contains("wav"));
     }
 
     /** Whether the content looks like text: its first bytes have no control characters. */

@@ -105,7 +105,7 @@ public final class EntryPath implements Comparable<EntryPath> {
         if (bytes > MAX_NAME_BYTES) {
             throw EntryPathException.tooLong("entry name too long: " + bytes + " bytes, at most " + MAX_NAME_BYTES + " are possible");
         }
-        if (text.charAt(from) == '.' && (to - from == 1 || to - from == 2 && text.charAt(from + 1) == '.')) {
+        if (text.charAt(from) == '.' && (to - from == 1 || (to - from == 2 && text.charAt(from + 1) == '.'))) {
             throw new EntryPathException("no entry is named . or .., got \"" + text + "\"");
         }
         return bytes;

@@ -158,7 +158,7 @@ public final class FileData implements AutoCloseable {
 
     /** As filers do it for uploads over HTTP, apart from a size in their settings, which they do not tell. */
     private static int inlineBelowBytes(String path, WriteTerms terms) {
-        boolean isInline = terms.inlining() == Inlining.WANTED || terms.inlining() == Inlining.ALLOWED && path.startsWith(CONFIGURATION);
+        boolean isInline = terms.inlining() == Inlining.WANTED || (terms.inlining() == Inlining.ALLOWED && path.startsWith(CONFIGURATION));
         return isInline ? WriteTerms.MAX_INLINE_BYTES : 0;
     }
 

@@ -86,7 +86,7 @@ public record BucketPaths(EntryPath directory) {
      */
     void requireMove(EntryPath from, EntryPath to, boolean isDirectory) throws NamespaceException {
         if (isDirectory && isBucket(from)) throw new NamespaceException(Reason.INVALID, "a bucket keeps its name, and " + from + " is one");
-        if (!of(from).equals(of(to)) || isDirectory && isBucket(to)) {
+        if (!of(from).equals(of(to)) || (isDirectory && isBucket(to))) {
             throw new NamespaceException(Reason.INVALID, "nothing moves between buckets or over the edge of one: " + from + " to " + to);
         }
     }

@@ -39,7 +39,7 @@ record DefaultTtl(PathGuard guard, BucketPaths buckets) {
 
     /** The TTL of an entry in seconds; 0 for none. @param sent as its writer wants it */
     int ofEntry(EntryPath path, Entry sent, Optional<Entry> current, Entries entries) throws IOException {
-        if (EntryMode.isDirectory(sent) || sent.hasRemoteEntry() && sent.getChunksCount() == 0) return 0;
+        if (EntryMode.isDirectory(sent) || (sent.hasRemoteEntry() && sent.getChunksCount() == 0)) return 0;
         int asked = sent.getAttributes().getTtlSec();
         if (asked != 0) return asked;
         int before = current.map(entry -> entry.getAttributes().getTtlSec()).orElse(0);

@@ -120,7 +120,7 @@ final class EntryRules {
         FuseAttributes like = child.getAttributes();
         return Entry.newBuilder().setName(path.name()).setIsDirectory(true)
                 .setAttributes(FuseAttributes.newBuilder()
-                        .setFileMode(EntryMode.DIRECTORY | EntryMode.SEARCHABLE | like.getFileMode() & PERMISSIONS)
+                        .setFileMode(EntryMode.DIRECTORY | EntryMode.SEARCHABLE | (like.getFileMode() & PERMISSIONS))
                         .setUid(like.getUid()).setGid(like.getGid())
                         .setUserName(like.getUserName()).addAllGroupName(like.getGroupNameList())
                         .setMtime(nowSeconds).setCrtime(nowSeconds).setCtime(nowSeconds).setAtime(nowSeconds)

@@ -58,7 +58,7 @@ final class MovedFiles {
             EntryPath old = isMoved ? path.moved(to, from) : path;
             EntryPath next = isMoved ? path : path.moved(from, to);
             boolean isNewlyProtected = rules.get().at(next).getWorm() && !rules.get().at(old).getWorm();
-            if (!isNewlyProtected || isMoved && file.getWormEnforcedAtTsNs() != 0) return;
+            if (!isNewlyProtected || (isMoved && file.getWormEnforcedAtTsNs() != 0)) return;
             // Its other names would have it protected at once, and the move will be refused.
             if (!isMoved && file.getHardLinkCounter() > 1) return;
             names.edit(path, current -> PathRules.protectedSince(

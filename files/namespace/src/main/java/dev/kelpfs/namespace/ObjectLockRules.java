@@ -16,7 +16,7 @@ final class ObjectLockRules {
     static boolean protects(Entry object, long nowSeconds, boolean bypassesGovernance) {
         if (text(object, LockAttributes.HOLD).equals("ON")) return true;
         String mode = text(object, LockAttributes.MODE);
-        if (mode.isEmpty() || bypassesGovernance && mode.equals("GOVERNANCE")) return false;
+        if (mode.isEmpty() || (bypassesGovernance && mode.equals("GOVERNANCE"))) return false;
         String until = text(object, LockAttributes.UNTIL);
         return until.matches("[0-9]{1,12}") && Long.parseLong(until) > nowSeconds;
     }

@@ -49,7 +49,7 @@ final class Writes {
         Entry ruled = options.isSameContent() ? wanted : PathGuard.keepProtection(rule, shared, wanted);
         Entry sent = options.isComplete() ? guard.protect(rule, current, ruled, change.entries.nowSeconds()) : ruled;
         // The filer's own work decides for itself, and a new name must not end the life of a file that has others.
-        boolean isDecided = options.isSameContent() || current.isEmpty() && shared.isPresent();
+        boolean isDecided = options.isSameContent() || (current.isEmpty() && shared.isPresent());
         int ttlSeconds = isDecided ? sent.getAttributes().getTtlSec() : ttl.ofEntry(path, sent, current, change.entries);
         Entry all = EntryRules.accept(path, sent, current, ttlSeconds, change.entries.nowSeconds());
         Entry visible = options.isSameContent() ? EntryRules.withoutHidden(all)

@@ -84,11 +84,11 @@ final class EntryAttributes {
     }
 
     private static int mode(FsPermission permission, int rest) {
-        return rest | permission.toShort() & PERMISSIONS | (permission.getStickyBit() ? EntryMode.STICKY : 0);
+        return rest | (permission.toShort() & PERMISSIONS) | (permission.getStickyBit() ? EntryMode.STICKY : 0);
     }
 
     private static FsPermission permission(int mode) {
-        return new FsPermission((short) (mode & PERMISSIONS | ((mode & EntryMode.STICKY) == 0 ? 0 : 01000)));
+        return new FsPermission((short) ((mode & PERMISSIONS) | ((mode & EntryMode.STICKY) == 0 ? 0 : 01000)));
     }
 
     private static long millis(long seconds, int nanos) {

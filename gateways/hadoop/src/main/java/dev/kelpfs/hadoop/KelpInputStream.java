@@ -144,7 +144,7 @@ final class KelpInputStream extends FSInputStream implements ByteBufferReadable,
             return ahead;
         }
         closeAhead();
-        boolean readsOn = policy == ReadPolicy.SEQUENTIAL || policy == ReadPolicy.ADAPTIVE && target == lastEnd;
+        boolean readsOn = policy == ReadPolicy.SEQUENTIAL || (policy == ReadPolicy.ADAPTIVE && target == lastEnd);
         if (!readsOn || file.length() - target <= BLOCK_BYTES) return null;
         ahead = file.open(target, file.length() - target);
         aheadPosition = target;

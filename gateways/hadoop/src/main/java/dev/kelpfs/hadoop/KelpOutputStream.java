@@ -272,7 +272,7 @@ final class KelpOutputStream extends OutputStream implements Syncable, StreamCap
 
     /** Deletes what was uploaded for a file that does not take it any more, for example because it was deleted. */
     private void discardUnused(IOException failed) {
-        boolean isCertain = failed instanceof FileNotFoundException || failed instanceof Refusal refusal && refusal.changedNothing();
+        boolean isCertain = failed instanceof FileNotFoundException || (failed instanceof Refusal refusal && refusal.changedNothing());
         while (!uploads.isEmpty()) {
             try {
                 stored.add(Filer.await(uploads.remove().chunk));

@@ -116,7 +116,7 @@ final class AttributeCalls {
 
     private void put(SetAttributes wanted, int mode, EntryModification.Builder change) {
         int next = mode;
-        if (wanted.mode().isPresent()) next = mode & FileModes.TYPE | wanted.mode().getAsInt();
+        if (wanted.mode().isPresent()) next = (mode & FileModes.TYPE) | wanted.mode().getAsInt();
         boolean changesOwner = wanted.uid().isPresent() || wanted.gid().isPresent();
         boolean isDirectory = (mode & FileModes.TYPE) == FileModes.DIRECTORY;
         if (changesOwner && !isDirectory && wanted.mode().isEmpty()) next = FileModes.withoutPrivileges(next);

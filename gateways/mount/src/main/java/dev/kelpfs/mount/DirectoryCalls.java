@@ -103,7 +103,7 @@ final class DirectoryCalls {
         Optional<Inode> known = mount.nodes().find(directory, entry.getName());
         boolean isOther = known.isPresent() && known.get().attributes().inode() != seen.inode();
         // The name may belong to another file by now. Without a node the kernel takes only the name.
-        if (isOther || known.isEmpty() && mount.freshness().isNameChangedSince(directory, entry.getName(), mark)) {
+        if (isOther || (known.isEmpty() && mount.freshness().isNameChangedSince(directory, entry.getName(), mark))) {
             return response.putName(name, next, seen, room, withAttributes, 0, 0, 0);
         }
         FileAttributes now = known.isEmpty() ? seen : current(known.get(), seen, mark);
@@ -121,7 +121,7 @@ final class DirectoryCalls {
     private FileAttributes current(Inode node, FileAttributes seen, Freshness.Mark mark) {
         if (seen.isDirectory()) return times.apply(node, seen);
         Optional<OpenInode> open = files.find(node);
-        boolean isOlder = open.isPresent() && open.get().hasChanges() || mount.freshness().isChangedSince(node, mark);
+        boolean isOlder = (open.isPresent() && open.get().hasChanges()) || mount.freshness().isChangedSince(node, mark);
         return isOlder ? node.attributes() : seen;
     }
 }

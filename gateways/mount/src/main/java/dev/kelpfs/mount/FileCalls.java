@@ -43,7 +43,7 @@ final class FileCalls {
         int flags = request.intAt(0);
         Freshness.Mark mark = mount.freshness().mark();
         files.requireStorable();
-        Created created = names.create(directory, name, request, FileModes.REGULAR | request.intAt(4) & PERMISSIONS);
+        Created created = names.create(directory, name, request, FileModes.REGULAR | (request.intAt(4) & PERMISSIONS));
         if (!created.isNew() && (flags & OpenFlags.EXCLUSIVE) != 0) throw new ErrnoException(Errno.EEXIST, name);
         FileAttributes seen = mount.attributes().of(created.entry());
         Inode node = mount.nodes().look(directory, name, seen);

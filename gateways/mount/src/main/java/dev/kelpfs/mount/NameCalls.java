@@ -145,7 +145,7 @@ final class NameCalls {
 
     void makeDirectory(FuseRequest request, FuseResponse response) throws IOException {
         Inode directory = mount.nodes().get(request.node());
-        int mode = FileModes.DIRECTORY | request.intAt(0) & PERMISSIONS;
+        int mode = FileModes.DIRECTORY | (request.intAt(0) & PERMISSIONS);
         Freshness.Mark mark = mount.freshness().mark();
         Inode made = make(request, response, request.textAt(8), made(directory, request, mode).build());
         made.setComplete(mount.freshness().isCurrent(mark));

@@ -46,8 +46,8 @@ final class LongRequests {
 
     /** Whether the operation of this request may take long. Never true for reads, which can be handled on an event loop. */
     static boolean mayBe(Request request) {
-        return request.method().equals(HttpMethod.PUT) && request.headers().contains("x-amz-copy-source")
-                || request.method().equals(HttpMethod.POST) && request.rawQuery().contains("uploadId=");
+        return (request.method().equals(HttpMethod.PUT) && request.headers().contains("x-amz-copy-source"))
+                || (request.method().equals(HttpMethod.POST) && request.rawQuery().contains("uploadId="));
     }
 
     /**

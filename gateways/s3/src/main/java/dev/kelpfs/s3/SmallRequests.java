@@ -87,7 +87,7 @@ record SmallRequests(BlockingHandler gateway, RequestLimits limits, TrustedProxi
         String query = request.rawQuery();
         // The SDKs for Go and JavaScript name the operation.
         boolean isSimple = query.isEmpty() || query.equals("x-id=GetObject")
-                || query.startsWith("X-Amz-") && !query.contains("partNumber") && !query.contains("x-amz-");
+                || (query.startsWith("X-Amz-") && !query.contains("partNumber") && !query.contains("x-amz-"));
         return isSimple && request.method().equals(HttpMethod.GET) && request.contentLength() == 0;
     }
 

@@ -23,7 +23,7 @@ record KelpFileAttributes(Entry entry) implements PosixFileAttributes {
 
     static int mode(Set<PosixFilePermission> permissions) {
         int mode = 0;
-        for (PosixFilePermission permission : permissions) mode |= 1 << PERMISSIONS.length - 1 - permission.ordinal();
+        for (PosixFilePermission permission : permissions) mode |= 1 << (PERMISSIONS.length - 1 - permission.ordinal());
         return mode;
     }
 

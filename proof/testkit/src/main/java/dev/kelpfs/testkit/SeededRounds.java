@@ -83,7 +83,7 @@ public final class SeededRounds {
                 while (failure.get() == null) {
                     long number = next.getAndIncrement();
                     boolean over = soak.isZero()
-                            ? number >= rounds || number >= always && spentNanos.get() >= budget.toNanos()
+                            ? number >= rounds || (number >= always && spentNanos.get() >= budget.toNanos())
                             : ticker.since(start).compareTo(soak) > 0;
                     if (over) {
                         next.decrementAndGet();

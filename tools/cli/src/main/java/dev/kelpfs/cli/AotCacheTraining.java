@@ -40,8 +40,8 @@ public final class AotCacheTraining {
     private AotCacheTraining() {}
 
     public static void main(String[] arguments) throws Exception {
-        boolean known = arguments.length == 2 && arguments[0].equals("server")
-                || arguments.length == 1 && arguments[0].equals("tools");
+        boolean known = (arguments.length == 2 && arguments[0].equals("server"))
+                || (arguments.length == 1 && arguments[0].equals("tools"));
         if (!known) throw new IllegalArgumentException("expected: server <empty directory>, or: tools");
         Thread.ofPlatform().daemon().start(AotCacheTraining::exitAfterTimeout);
         try {

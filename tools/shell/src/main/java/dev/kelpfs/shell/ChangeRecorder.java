@@ -79,7 +79,7 @@ final class ChangeRecorder {
         if (set.contains("dryRun") || READING.contains(command.name().substring(command.name().lastIndexOf('.') + 1))) return false;
         Optional<Flag> apply = command.flags().flags().stream().filter(flag -> flag.name().equals("apply")).findFirst();
         // The older name of -apply is -force.
-        return apply.isEmpty() || flags.isOn("apply") || apply.get().defaultText().equals("false") && set.contains("force");
+        return apply.isEmpty() || flags.isOn("apply") || (apply.get().defaultText().equals("false") && set.contains("force"));
     }
 
     /** The command without secrets, which others could read in the list. */

@@ -40,7 +40,7 @@ public final class Gzip {
     /** Whether files of this type are compressed. The whole type is compared, parameters included. */
     public static boolean isCompressibleType(String mime) {
         return mime.startsWith("text/")
-                || mime.startsWith("application/") && (mime.endsWith("xml") || mime.endsWith("script"))
+                || (mime.startsWith("application/") && (mime.endsWith("xml") || mime.endsWith("script")))
                 || mime.equals("audio/wave") || mime.equals("audio/wav") || mime.equals("audio/x-wav")
                 || mime.equals("audio/x-pn-wav");
     }

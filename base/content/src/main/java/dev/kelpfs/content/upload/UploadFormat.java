@@ -58,7 +58,7 @@ public sealed interface UploadFormat {
         int slash = -1;
         for (int i = 0; i < contentType.length(); i++) {
             char c = contentType.charAt(i);
-            boolean word = c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9'
+            boolean word = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9')
                     || c == '-' || c == '.' || c == '+';
             if (c == '/' && slash < 0) slash = i;
             else if (!word) return false;

@@ -78,7 +78,7 @@ public final class DurationText {
     }
 
     private static boolean isNumberPart(char c) {
-        return c >= '0' && c <= '9' || c == '.';
+        return (c >= '0' && c <= '9') || c == '.';
     }
 
     /** Converts a number of units to nanoseconds, rounded down. */

@@ -19,7 +19,7 @@ public final class SpellingSuggestion {
         int bestEdits = Integer.MAX_VALUE;
         for (String name : known) {
             int edits = distance(lowerCased, name.toLowerCase(Locale.ROOT));
-            if (edits < bestEdits || edits == bestEdits && best != null && name.compareTo(best) < 0) {
+            if (edits < bestEdits || (edits == bestEdits && best != null && name.compareTo(best) < 0)) {
                 best = name;
                 bestEdits = edits;
             }

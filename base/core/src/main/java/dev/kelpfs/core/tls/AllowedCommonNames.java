@@ -32,7 +32,7 @@ record AllowedCommonNames(List<String> allowed, String suffix) {
     boolean admits(X509Certificate certificate) {
         if (allowed.isEmpty() && suffix.isEmpty()) return true;
         Optional<String> name = commonName(certificate);
-        return name.isPresent() && (allowed.contains(name.get()) || !suffix.isEmpty() && name.get().endsWith(suffix));
+        return name.isPresent() && (allowed.contains(name.get()) || (!suffix.isEmpty() && name.get().endsWith(suffix)));
     }
 
     static Optional<String> commonName(X509Certificate certificate) {

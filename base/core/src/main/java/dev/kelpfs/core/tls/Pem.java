@@ -112,7 +112,7 @@ final class Pem {
         if (length < LONG_FORM) return length;
         int bytes = length - LONG_FORM;
         length = 0;
-        for (int i = 0; i < bytes; i++) length = length << 8 | der[at + 2 + i] & 0xff;
+        for (int i = 0; i < bytes; i++) length = length << 8 | (der[at + 2 + i] & 0xff);
         return length;
     }
 }

@@ -85,7 +85,7 @@ public final class SortedVolumeMap<T> {
         // Most ids are added in ascending order.
         if (size > 0 && Integer.compareUnsigned(ids[high], id) < 0) return -size - 1;
         while (low <= high) {
-            int middle = low + high >>> 1;
+            int middle = (low + high) >>> 1;
             int order = Integer.compareUnsigned(ids[middle], id);
             if (order == 0) return middle;
             if (order < 0) low = middle + 1;

@@ -112,7 +112,7 @@ public final class VolumeMap<T> {
     }
 
     private int start(int id) {
-        return id * SPREAD >>> Integer.numberOfLeadingZeros(ids.length) + 1;
+        return (id * SPREAD) >>> (Integer.numberOfLeadingZeros(ids.length) + 1);
     }
 
     private void resize(int length) {

@@ -298,7 +298,7 @@ public final class FaultyDisk implements Disk {
     private static void apply(NameChange change, Map<Path, FileHistory> to) {
         switch (change) {
             case NameChange.Linked(Path path, FileHistory file) -> to.put(path, file);
-            case NameChange.Renamed(_, Path target, FileHistory file) -> {
+            case NameChange.Renamed(var _, Path target, FileHistory file) -> {
                 // Also if an earlier rename is lost: a file has only one name.
                 to.values().removeIf(file::equals);
                 to.put(target, file);
@@ -309,8 +309,8 @@ public final class FaultyDisk implements Disk {
 
     private static Set<Path> paths(NameChange change) {
         return switch (change) {
-            case NameChange.Linked(Path path, _) -> Set.of(path);
-            case NameChange.Renamed(Path from, Path to, _) -> from.equals(to) ? Set.of(from) : Set.of(from, to);
+            case NameChange.Linked(Path path, var _) -> Set.of(path);
+            case NameChange.Renamed(Path from, Path to, var _) -> from.equals(to) ? Set.of(from) : Set.of(from, to);
             case NameChange.Removed(Path path) -> Set.of(path);
         };
     }

@@ -50,7 +50,7 @@ final class MessageUpgrade extends ChannelInboundHandlerAdapter {
         boolean last = message instanceof LastHttpContent;
         ReferenceCountUtil.release(message);
         // A 101 counts only after the decoder has read all of it.
-        if (ended || agreed && !last) return;
+        if (ended || (agreed && !last)) return;
         ended = true;
         if (agreed) {
             ChannelPipeline pipeline = context.pipeline();

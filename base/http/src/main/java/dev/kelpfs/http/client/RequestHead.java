@@ -37,7 +37,7 @@ final class RequestHead {
     private static void writeValue(ByteBuf out, String value) {
         for (int i = 0; i < value.length(); i++) {
             char c = value.charAt(i);
-            out.writeByte(c < ' ' && c != '\t' || c == 0x7f ? ' ' : c > 0xff ? '?' : c);
+            out.writeByte((c < ' ' && c != '\t') || c == 0x7f ? ' ' : c > 0xff ? '?' : c);
         }
     }
 }

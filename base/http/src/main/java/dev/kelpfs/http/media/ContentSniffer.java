@@ -97,7 +97,7 @@ public final class ContentSniffer {
     private static boolean isText(byte[] head, int start, int length) {
         for (int i = start; i < length; i++) {
             int b = head[i] & 0xff;
-            if (b <= 0x08 || b == 0x0b || b >= 0x0e && b <= 0x1a || b >= 0x1c && b <= 0x1f) return false;
+            if (b <= 0x08 || b == 0x0b || (b >= 0x0e && b <= 0x1a) || (b >= 0x1c && b <= 0x1f)) return false;
         }
         return true;
     }
@@ -137,7 +137,7 @@ public final class ContentSniffer {
 
         @Override
         public boolean mayStartWith(byte first) {
-            return (first & mask[0]) == pattern[0] || skipsBlanks && isBlank(first);
+            return (first & mask[0]) == pattern[0] || (skipsBlanks && isBlank(first));
         }
 
         @Override

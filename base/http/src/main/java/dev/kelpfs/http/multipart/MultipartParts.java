@@ -23,7 +23,7 @@ public final class MultipartParts {
         this.body = body;
         this.start = body.readerIndex();
         ByteBuffer window = body.nioBuffer();
-        this.scanner = new PartScanner(boundary, limits, window.slice(), unused -> false);
+        this.scanner = new PartScanner(boundary, limits, window.slice(), _ -> false);
     }
 
     /**

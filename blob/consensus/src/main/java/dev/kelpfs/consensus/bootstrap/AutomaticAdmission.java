@@ -88,8 +88,8 @@ public final class AutomaticAdmission {
     private boolean isAllowed(RaftLog log, ServerAddress newcomer, List<ServerAddress> itsPeers) {
         List<ServerAddress> members = log.members().stream().map(MasterMember::address).toList();
         boolean named = peers.stream().anyMatch(newcomer::isSameServer)
-                || peers.size() == 1 && isOneOfSeveral(newcomer, itsPeers, members);
-        return named && !log.read(state -> state.isRemoved(newcomer)) || allowed.contains(newcomer.http());
+                || (peers.size() == 1 && isOneOfSeveral(newcomer, itsPeers, members));
+        return (named && !log.read(state -> state.isRemoved(newcomer))) || allowed.contains(newcomer.http());
     }
 
     /** Whether the {@code -peers} of a new master name itself and all these members. @param itsPeers the masters in its {@code -peers} */

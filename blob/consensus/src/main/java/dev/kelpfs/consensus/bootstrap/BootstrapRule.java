@@ -138,7 +138,7 @@ final class BootstrapRule {
         SortedMap<String, List<String>> inherited = new TreeMap<>();
         for (MasterStatus each : responding) {
             if (each.referenceClusterId().isEmpty()) continue;
-            inherited.computeIfAbsent(each.referenceClusterId(), unused -> new ArrayList<>()).add(address(each));
+            inherited.computeIfAbsent(each.referenceClusterId(), _ -> new ArrayList<>()).add(address(each));
         }
         return inherited;
     }

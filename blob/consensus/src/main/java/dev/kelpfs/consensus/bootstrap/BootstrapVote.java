@@ -127,7 +127,7 @@ final class BootstrapVote {
             case Step.Belong(var group, var members, var clusterId, var referenceVolumeId) ->
                     join(new StoredIdentity.Cluster(group, members, clusterId, referenceVolumeId));
             // Writes the identity first, so that this master can receive the log as soon as the leader adds it.
-            case Step.AskLeader(var group, _) -> join(new StoredIdentity.Cluster(group, List.of(), "", 0));
+            case Step.AskLeader(var group, var _) -> join(new StoredIdentity.Cluster(group, List.of(), "", 0));
         }
     }
 
@@ -150,8 +150,8 @@ final class BootstrapVote {
 
     /** A random UUID, version 4. */
     UUID randomId() {
-        long high = random.nextLong() & 0xffff_ffff_ffff_0fffL | 0x4000L;
-        long low = random.nextLong() & 0x3fff_ffff_ffff_ffffL | 0x8000_0000_0000_0000L;
+        long high = (random.nextLong() & 0xffff_ffff_ffff_0fffL) | 0x4000L;
+        long low = (random.nextLong() & 0x3fff_ffff_ffff_ffffL) | 0x8000_0000_0000_0000L;
         return new UUID(high, low);
     }
 }

@@ -193,7 +193,7 @@ public final class ClusterDiscovery {
         while (!isMember.getAsBoolean()) {
             MasterStatus asked = vote.status();
             switch (BootstrapDecision.next(asked, ask(asked))) {
-                case Step.AskLeader(_, var leader) -> {
+                case Step.AskLeader(var _, var leader) -> {
                     JoinResponse answer = ask(leader);
                     needsAdministrator = answer.getNeedsAPerson();
                     String refusal = answer.getRefusal();

@@ -48,7 +48,7 @@ public final class LeadershipStatus {
     /** The address of the leader, if one is known. */
     public Optional<ServerAddress> leader() {
         if (leads()) return Optional.of(address);
-        return log.leadership() instanceof Leadership.Following(_, var leader) ? leader : Optional.empty();
+        return log.leadership() instanceof Leadership.Following(var _, var leader) ? leader : Optional.empty();
     }
 
     public long term() {
@@ -62,7 +62,7 @@ public final class LeadershipStatus {
 
     /** Why the state cannot be changed any more; empty if it can. */
     public String failure() {
-        return log.leadership() instanceof Leadership.Failed(_, var reason) ? reason : "";
+        return log.leadership() instanceof Leadership.Failed(var _, var reason) ? reason : "";
     }
 
     /** A warning about the settings, as text for people; empty for none. */

@@ -303,7 +303,7 @@ final class RaftQuorum implements MasterQuorum {
     private String leader() {
         return switch (log.leadership()) {
             case Leadership.Leading _ -> setting.address().withBothPorts();
-            case Leadership.Following(_, var leader) -> leader.map(ServerAddress::withBothPorts).orElse("");
+            case Leadership.Following(var _, var leader) -> leader.map(ServerAddress::withBothPorts).orElse("");
             case Leadership.Failed _ -> "";
         };
     }

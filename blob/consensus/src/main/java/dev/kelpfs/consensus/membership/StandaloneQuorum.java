@@ -92,7 +92,7 @@ final class StandaloneQuorum implements MasterQuorum {
     private synchronized RaftQuorum migrateToRaft() throws IOException {
         RaftQuorum before = raftQuorum;
         if (before != null) return before;
-        if (log.leadership() instanceof Leadership.Failed(_, var reason)) throw new IOException(reason);
+        if (log.leadership() instanceof Leadership.Failed(var _, var reason)) throw new IOException(reason);
         DiskLock lock = localLog.closeKeepingLock();
         try {
             RaftQuorum quorum = RaftQuorum.open(setting, lock, log, raftService);

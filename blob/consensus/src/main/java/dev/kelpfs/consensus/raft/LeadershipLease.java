@@ -39,7 +39,7 @@ public final class LeadershipLease<M> {
     /** Notes that a follower responded to a message of this term, which was sent at {@code sentNanos}. */
     public void responded(M follower, long term, long sentNanos) {
         responses.merge(follower, new Response(term, sentNanos), (old, fresh) ->
-                fresh.term > old.term || fresh.term == old.term && fresh.sentNanos - old.sentNanos > 0 ? fresh : old);
+                fresh.term > old.term || (fresh.term == old.term && fresh.sentNanos - old.sentNanos > 0) ? fresh : old);
     }
 
     /** Time since a follower was sent the last message of this term that it responded to; empty if there is none. */
@@ -62,7 +62,7 @@ public final class LeadershipLease<M> {
         int supporters = 0;
         for (M member : members) {
             Response last = responses.get(member);
-            if (member.equals(leader) || last != null && last.term == term && now - last.sentNanos < nanos) supporters++;
+            if (member.equals(leader) || (last != null && last.term == term && now - last.sentNanos < nanos)) supporters++;
         }
         return supporters > members.size() / 2;
     }

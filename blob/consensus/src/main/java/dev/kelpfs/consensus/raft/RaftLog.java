@@ -332,7 +332,7 @@ public final class RaftLog implements StateLog {
     /** A leader that was replaced although its process has not ended was slow, or its machine is lost. */
     @GuardedBy("listeners")
     private void noteLeader(Leadership now) {
-        boolean isKnown = now instanceof Leadership.Leading || now instanceof Leadership.Following(_, var leader) && leader.isPresent();
+        boolean isKnown = now instanceof Leadership.Leading || (now instanceof Leadership.Following(var _, var leader) && leader.isPresent());
         if (!isKnown || now.term() == leaderTerm) return;
         Lost last = lost;
         if (leaderTerm > 0 && (last == null || last.leader.term() != leaderTerm)) tolerance.leaderChanged();

@@ -128,7 +128,7 @@ public final class LocalLog implements StateLog {
             refusal = switch (leadership) {
                 case Leadership.Leading _ -> queue.offer(proposal) ? "" : QUEUE_LIMIT + " commands wait for the disk already";
                 case Leadership.Following _ -> "this master does not lead";
-                case Leadership.Failed(_, var reason) -> reason;
+                case Leadership.Failed(var _, var reason) -> reason;
             };
         }
         if (!refusal.isEmpty()) proposal.result.completeExceptionally(new NotCommittedException(refusal));

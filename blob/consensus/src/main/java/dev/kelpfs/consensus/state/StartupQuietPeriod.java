@@ -18,7 +18,7 @@ public final class StartupQuietPeriod {
         while (true) {
             ticker.sleep(BETWEEN_LOOKS);
             boolean now = switch (log.leadership()) {
-                case Leadership.Following(_, var leader) -> leader.isPresent();
+                case Leadership.Following(var _, var leader) -> leader.isPresent();
                 case Leadership.Leading _, Leadership.Failed _ -> true;
             };
             if (before && now) return;

@@ -191,7 +191,7 @@ public abstract class StateLogContract {
         assertThatThrownBy(() -> {
             for (int i = 0; i < MAX_LARGE; i++) get(log.propose(ofBytes(LARGE_BYTES)));
         }).isInstanceOf(ExecutionException.class).hasCauseInstanceOf(NotCommittedException.class).message().isNotBlank();
-        Await.until("the failure is said", LIMIT, () -> seen.getLast() instanceof Leadership.Failed(_, var reason) && !reason.isBlank());
+        Await.until("the failure is said", LIMIT, () -> seen.getLast() instanceof Leadership.Failed(var _, var reason) && !reason.isBlank());
         assertThat(log.leadership()).isEqualTo(seen.getLast());
         assertThatThrownBy(() -> get(log.propose(StateCommands.reserveKeys(1, 0)))).hasCauseInstanceOf(NotCommittedException.class);
         assertThat(log.read(MasterState::highestKey)).isEqualTo(7);

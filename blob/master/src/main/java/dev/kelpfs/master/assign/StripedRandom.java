@@ -44,7 +44,7 @@ public final class StripedRandom {
 
     /** A number from 0 (inclusive) to {@code bound} (exclusive), as evenly distributed as 32 bits allow. */
     public int below(int bound) {
-        return (int) (Integer.toUnsignedLong(bits()) * bound >>> Integer.SIZE);
+        return (int) ((Integer.toUnsignedLong(bits()) * bound) >>> Integer.SIZE);
     }
 
     @SuppressWarnings("ByteBufferBackingArray") // The buffer comes from ByteBuffer.allocate.

@@ -30,7 +30,7 @@ final class ForwardedTarget {
     private static void append(String raw, StringBuilder out) {
         for (int i = 0; i < raw.length(); i++) {
             char c = raw.charAt(i);
-            boolean stays = c == '%' || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || ALLOWED.indexOf(c) >= 0;
+            boolean stays = c == '%' || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || ALLOWED.indexOf(c) >= 0;
             if (stays) out.append(c);
             else out.append('%').append(HEX[c >> 4 & 15]).append(HEX[c & 15]);
         }

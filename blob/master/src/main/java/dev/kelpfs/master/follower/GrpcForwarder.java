@@ -79,7 +79,7 @@ public final class GrpcForwarder {
         Status status = Status.fromThrowable(failure);
         boolean refused = status.getCode() == Status.Code.UNAVAILABLE
                 && (NotLeader.is(status) || ConnectFailures.isUnsent(status));
-        if (refused || repeatable && status.getCode() == Status.Code.UNAVAILABLE) {
+        if (refused || (repeatable && status.getCode() == Status.Code.UNAVAILABLE)) {
             throw new LeaderWaitQueue.NotDoneException(String.valueOf(status.getDescription()), status.asRuntimeException());
         }
         return ErrorCode.of(failure).asRuntimeException(status);

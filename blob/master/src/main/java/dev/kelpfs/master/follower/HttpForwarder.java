@@ -167,7 +167,7 @@ public final class HttpForwarder implements AutoCloseable {
      * @param read true if the method is GET or HEAD
      */
     static boolean isRepeatable(boolean read, String path) {
-        return path.equals("/dir/assign") || read && !NOT_REPEATABLE.contains(path);
+        return path.equals("/dir/assign") || (read && !NOT_REPEATABLE.contains(path));
     }
 
     private static Response unavailable(String reason) {
@@ -219,7 +219,7 @@ public final class HttpForwarder implements AutoCloseable {
         } catch (ExecutionException failed) {
             Throwable cause = failed.getCause();
             boolean notSent = body.isUnsent() && (cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException);
-            if (notSent || repeatable && cause instanceof IOException) {
+            if (notSent || (repeatable && cause instanceof IOException)) {
                 throw new LeaderWaitQueue.NotDoneException(leader.address().http() + " does not answer: " + cause, cause);
             }
             throw cause instanceof IOException known ? known : new IOException(cause);

@@ -53,7 +53,7 @@ public final class LeaderTracker {
     private void changed(Leadership now) {
         Optional<ServerAddress> leader = switch (now) {
             case Leadership.Leading _ -> Optional.of(self.get());
-            case Leadership.Following(_, var other) -> other;
+            case Leadership.Following(var _, var other) -> other;
             case Leadership.Failed _ -> Optional.empty();
         };
         lock.lock();

@@ -91,7 +91,7 @@ public final class ReplicatedVolumeCreation {
         // The server may have failed since it was chosen. Then this call need not wait for the same timeout.
         Optional<String> failure = backoff.reason(server.nodeId());
         if (failure.isPresent()) return failure.get();
-        Semaphore permits = permitsByServer.computeIfAbsent(server.nodeId(), unused -> new Semaphore(MAX_PER_SERVER));
+        Semaphore permits = permitsByServer.computeIfAbsent(server.nodeId(), _ -> new Semaphore(MAX_PER_SERVER));
         permits.acquire();
         try {
             return allocate(server, id, request);

@@ -268,11 +268,11 @@ public final class VolumeGrower {
         boolean inTwoSteps = most > 1 && !request.evenIfWritable() && expectedServers.hasRecentConnections() && mayWaitForServers();
         if (!inTwoSteps) return create(growth, count(request));
         Growth.Result first = create(growth, 1);
-        if (!(first instanceof Growth.Result.Grown(int volumes, int replicas, _))) return first;
+        if (!(first instanceof Growth.Result.Grown(int volumes, int replicas, var _))) return first;
         growth.setWaitingForServers(true);
         topology.changeSignal().advance();
         try {
-            expectedServers.await(() -> growth.isCancelled() || !topology.isWaitingForRegistry(request.key()) && !hasRoom(request));
+            expectedServers.await(() -> growth.isCancelled() || (!topology.isWaitingForRegistry(request.key()) && !hasRoom(request)));
         } finally {
             growth.setWaitingForServers(false);
         }

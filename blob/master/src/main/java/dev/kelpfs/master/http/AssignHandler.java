@@ -65,7 +65,7 @@ final class AssignHandler {
                 error(503, reason, parameters).header("Retry-After", Integer.toString(seconds));
             case AssignOutcome.NotLeading() -> notLeading(parameters);
             case AssignOutcome.UnknownDataCenter(var reason) -> error(400, reason, parameters);
-            case AssignOutcome.Refused(var reason, _) -> error(406, reason, parameters);
+            case AssignOutcome.Refused(var reason, var _) -> error(406, reason, parameters);
         };
     }
 

@@ -45,7 +45,7 @@ final class GrowHandler {
                     + " -volume.max of weed server)", parameters);
         }
         return switch (grower.grow(request).await(MAX_SECONDS)) {
-            case Growth.Result.Grown(_, int replicas, String shortfall) -> shortfall.isEmpty()
+            case Growth.Result.Grown(var _, int replicas, String shortfall) -> shortfall.isEmpty()
                     ? grown(replicas, parameters)
                     : MasterResponses.error(406, replicas + " volumes were made, no more: " + shortfall, parameters);
             case Growth.Result.Impossible(var reason) -> refused(reason, parameters);

@@ -25,8 +25,8 @@ final class TopologyJson {
         for (NodeSummary node : nodes) {
             max += node.maxVolumes();
             free += node.freeSlots();
-            tree.computeIfAbsent(node.location().dataCenter(), unused -> new LinkedHashMap<>())
-                    .computeIfAbsent(node.location().rack(), unused -> new ArrayList<>())
+            tree.computeIfAbsent(node.location().dataCenter(), _ -> new LinkedHashMap<>())
+                    .computeIfAbsent(node.location().rack(), _ -> new ArrayList<>())
                     .add(node(node));
         }
         List<String> centers = tree.entrySet().stream().map(entry -> dataCenter(entry.getKey(), entry.getValue())).toList();

@@ -97,7 +97,7 @@ public final class FileKeys {
         lock.lock();
         try {
             // The server may have all smaller keys, too. The mark can be far above a block that was reserved before keys were skipped.
-            boolean mayRepeat = current.mayGiveOutUpTo(key) || nextBlock != null && nextBlock.mayGiveOutUpTo(key);
+            boolean mayRepeat = current.mayGiveOutUpTo(key) || (nextBlock != null && nextBlock.mayGiveOutUpTo(key));
             if (key <= highWaterMark && !mayRepeat) return;
             floor = Math.max(highWaterMark, key);
             LOG.warn("A volume server has the file key {}, which this master has not given out yet: the state of this master is older"

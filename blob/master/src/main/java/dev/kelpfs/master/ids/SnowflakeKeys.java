@@ -63,7 +63,7 @@ public record SnowflakeKeys(int node, InstantSource clock) implements Numbering 
 
     /** The smallest key not below {@code free} that has this node number and room for {@code count} steps. */
     private long nextWithNode(long free, long count) {
-        long firstOfMilli = free & ~WITHIN_MILLI | (long) node << NODE_SHIFT;
+        long firstOfMilli = (free & ~WITHIN_MILLI) | (long) node << NODE_SHIFT;
         if (free <= firstOfMilli) return firstOfMilli;
         return free + count <= firstOfMilli + STEPS ? free : firstOfMilli + WITHIN_MILLI + 1;
     }

@@ -110,7 +110,7 @@ public final class AdminLocks {
 
     /** Releases a lock. Nothing happens if token and time are not those of the lease. */
     public synchronized void release(String name, long token, long since) {
-        validLease(name).filter(lease -> matches(lease, new Proof(token, since))).ifPresent(unused -> leases.remove(name));
+        validLease(name).filter(lease -> matches(lease, new Proof(token, since))).ifPresent(_ -> leases.remove(name));
     }
 
     /** Whether this is the lease of the lock now, or the one before it, and has not expired. */

@@ -52,7 +52,7 @@ public final class EarlyPings {
     }
 
     private void changed(Leadership now) {
-        boolean isWithoutLeader = now instanceof Leadership.Following(_, var leader) && leader.isEmpty();
+        boolean isWithoutLeader = now instanceof Leadership.Following(var _, var leader) && leader.isEmpty();
         if (isWithoutLeader && hadLeader) pingAll();
         hadLeader = !isWithoutLeader;
     }

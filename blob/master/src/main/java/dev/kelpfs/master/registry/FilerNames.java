@@ -72,7 +72,7 @@ public final class FilerNames {
         seen.addAll(served.keySet());
         known.forEach((key, filer) -> {
             if (served.containsKey(key) || removed.contains(key)) return;
-            if (filer.getAwaySinceEpochSeconds() != 0 || !areOthersAway && !seen.contains(key)) return;
+            if (filer.getAwaySinceEpochSeconds() != 0 || (!areOthersAway && !seen.contains(key))) return;
             change.addFilers(filer.toBuilder().setAwaySinceEpochSeconds(clock.instant().getEpochSecond()));
         });
         if (change.getFilersCount() > 0) proposed = log.propose(StateCommands.changeRegistry(change.build()));

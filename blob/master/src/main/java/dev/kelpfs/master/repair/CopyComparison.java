@@ -71,7 +71,7 @@ final class CopyComparison {
             if (copies.size() < volume.replicas().size() || VolumeDigest.areEqual(copies.values())) continue;
             now.put(volume.id(), copies);
             Failure failure = failures.get(volume.id());
-            boolean isKnown = failure != null && failure.state.equals(copies) || copies.equals(equal.get(volume.id()));
+            boolean isKnown = (failure != null && failure.state.equals(copies)) || copies.equals(equal.get(volume.id()));
             if (copies.equals(different.get(volume.id())) && !isKnown) found.add(volume);
         }
         different = now;

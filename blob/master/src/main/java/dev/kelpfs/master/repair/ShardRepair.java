@@ -96,7 +96,7 @@ public final class ShardRepair implements AutoCloseable {
 
     private void lookIfDue() throws InterruptedException {
         boolean encodes = policy.isPresent() && ticker.since(encodingNanos).compareTo(betweenEncodings(policy.get())) >= 0;
-        if (!leads.getAsBoolean() || cluster.isComplete.getAsBoolean() && !encodes) {
+        if (!leads.getAsBoolean() || (cluster.isComplete.getAsBoolean() && !encodes)) {
             if (policy.isEmpty()) list.plan("", List.of(), List.of());
             return;
         }

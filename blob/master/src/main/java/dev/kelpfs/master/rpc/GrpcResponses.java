@@ -61,7 +61,7 @@ public final class GrpcResponses {
                 for (NodeLocation location : locations.subList(1, locations.size())) answer.addReplicas(location(location));
                 yield answer.build();
             }
-            case AssignOutcome.RetryLater(var reason, _) -> throw status(Status.RESOURCE_EXHAUSTED, reason);
+            case AssignOutcome.RetryLater(var reason, var _) -> throw status(Status.RESOURCE_EXHAUSTED, reason);
             case AssignOutcome.NotLeading() -> throw NotLeader.status().asRuntimeException();
             case AssignOutcome.UnknownDataCenter(var reason) -> throw status(Status.UNKNOWN, reason);
             case AssignOutcome.Refused(var reason, boolean noServers) -> throw (noServers ? ErrorCode.CLUSTER_UNAVAILABLE : ErrorCode.NO_SPACE)
@@ -76,7 +76,7 @@ public final class GrpcResponses {
      */
     void checkGrown(Growth.Result result) {
         switch (result) {
-            case Growth.Result.Grown(int volumes, _, var shortfall) -> {
+            case Growth.Result.Grown(int volumes, var _, var shortfall) -> {
                 if (!shortfall.isEmpty()) throw status(Status.UNKNOWN, "no more than " + volumes + " volumes were made: " + shortfall);
             }
             case Growth.Result.Running() -> throw status(Status.RESOURCE_EXHAUSTED, "the volumes are still being made");

@@ -30,7 +30,7 @@ public record CollectionSummary(String collection, List<Usage> layouts) {
         SortedMap<String, List<Usage>> byCollection = new TreeMap<>();
         for (Layout layout : topology.layouts()) {
             String name = layout.key.collection().text();
-            if (included.test(name)) byCollection.computeIfAbsent(name, unused -> new ArrayList<>()).add(usage(layout));
+            if (included.test(name)) byCollection.computeIfAbsent(name, _ -> new ArrayList<>()).add(usage(layout));
         }
         return byCollection.entrySet().stream().map(entry -> new CollectionSummary(entry.getKey(), entry.getValue())).toList();
     }

@@ -57,7 +57,7 @@ final class EcShards {
     }
 
     void remove(VolumeEcShardInformationMessage removed) {
-        byVolumeAndDisk.computeIfPresent(key(removed), (unused, old) -> {
+        byVolumeAndDisk.computeIfPresent(key(removed), (_, old) -> {
             int remaining = old.getEcIndexBits() & ~removed.getEcIndexBits();
             return remaining == 0 ? null : old.toBuilder().setEcIndexBits(remaining).build();
         });
@@ -118,7 +118,7 @@ final class EcShards {
         SortedMap<Integer, List<NodeLocation>> locations = new TreeMap<>();
         for (Node node : nodes) {
             for (int remaining = node.ecShards.bits(volumeId); remaining != 0; remaining &= remaining - 1) {
-                locations.computeIfAbsent(Integer.numberOfTrailingZeros(remaining), unused -> new ArrayList<>()).add(node.location);
+                locations.computeIfAbsent(Integer.numberOfTrailingZeros(remaining), _ -> new ArrayList<>()).add(node.location);
             }
         }
         return locations;

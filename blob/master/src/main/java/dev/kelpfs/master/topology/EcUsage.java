@@ -24,7 +24,7 @@ public record EcUsage(String collection, int volumeId, long dataBytes, long allB
         SortedMap<Integer, List<VolumeEcShardInformationMessage>> byVolume = new TreeMap<>(Integer::compareUnsigned);
         for (Node node : topology.nodes()) {
             for (VolumeEcShardInformationMessage info : node.ecShards.all()) {
-                byVolume.computeIfAbsent(info.getId(), unused -> new ArrayList<>()).add(info);
+                byVolume.computeIfAbsent(info.getId(), _ -> new ArrayList<>()).add(info);
             }
         }
         return byVolume.entrySet().stream().map(entry -> of(entry.getKey(), entry.getValue())).toList();

@@ -248,7 +248,7 @@ public final class LiveTopology {
         update(effects -> {
             for (CandidateNode server : servers) {
                 topology.node(server.nodeId()).ifPresent(node ->
-                        node.reservedSlots.computeIfPresent(type, (unused, count) -> count > 1 ? count - 1 : null));
+                        node.reservedSlots.computeIfPresent(type, (_, count) -> count > 1 ? count - 1 : null));
             }
             effects.signalChange();
             return topology;

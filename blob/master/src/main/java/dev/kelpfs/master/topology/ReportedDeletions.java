@@ -16,11 +16,11 @@ final class ReportedDeletions {
     private final Map<String, Map<Integer, Integer>> shards = new HashMap<>();
 
     void add(String nodeId, int volumeId) {
-        volumes.computeIfAbsent(nodeId, unused -> new HashSet<>()).add(volumeId);
+        volumes.computeIfAbsent(nodeId, _ -> new HashSet<>()).add(volumeId);
     }
 
     void addShards(String nodeId, int volumeId, int shardBits) {
-        shards.computeIfAbsent(nodeId, unused -> new HashMap<>()).merge(volumeId, shardBits, (one, other) -> one | other);
+        shards.computeIfAbsent(nodeId, _ -> new HashMap<>()).merge(volumeId, shardBits, (one, other) -> one | other);
     }
 
     boolean has(String nodeId, int volumeId) {
@@ -40,13 +40,13 @@ final class ReportedDeletions {
     /** The server has these shards again. */
     void revokeShards(String nodeId, int volumeId, int shardBits) {
         Map<Integer, Integer> ofNode = shards.get(nodeId);
-        if (ofNode != null) ofNode.computeIfPresent(volumeId, (unused, bits) -> (bits & ~shardBits) == 0 ? null : bits & ~shardBits);
+        if (ofNode != null) ofNode.computeIfPresent(volumeId, (_, bits) -> (bits & ~shardBits) == 0 ? null : bits & ~shardBits);
     }
 
     /** Forgets the deletions of volumes that are not in the registry any more. */
     void retain(String nodeId, Set<Integer> registeredVolumes, Set<Integer> registeredShards) {
-        volumes.computeIfPresent(nodeId, (unused, ofNode) -> ofNode.retainAll(registeredVolumes) && ofNode.isEmpty() ? null : ofNode);
-        shards.computeIfPresent(nodeId, (unused, ofNode) ->
+        volumes.computeIfPresent(nodeId, (_, ofNode) -> ofNode.retainAll(registeredVolumes) && ofNode.isEmpty() ? null : ofNode);
+        shards.computeIfPresent(nodeId, (_, ofNode) ->
                 ofNode.keySet().retainAll(registeredShards) && ofNode.isEmpty() ? null : ofNode);
     }
 }

@@ -429,7 +429,7 @@ final class Topology {
         ShardRatio ratio = shardRatios.getOrDefault(volumeId, ShardRatio.DEFAULT);
         boolean complete = shards.size() >= ratio.total();
         publish(snapshot.eachShardOnce, id, complete && locations.size() == ratio.total());
-        publish(snapshot.readFromShards, id, complete || shards.size() >= ratio.data() && areShardsNewer(volumeId));
+        publish(snapshot.readFromShards, id, complete || (shards.size() >= ratio.data() && areShardsNewer(volumeId)));
         if (collection.isEmpty() || locations.isEmpty()) snapshot.ecLocations.remove(id);
         else snapshot.ecLocations.put(id, new LocatedVolume(new CollectionName(collection.get()), locations));
     }

@@ -34,19 +34,19 @@ final class TopologyEffects {
     private boolean changed;
 
     void volumeAdded(NodeLocation location, int volume) {
-        volumes.computeIfAbsent(location, unused -> new Changed()).add(volume);
+        volumes.computeIfAbsent(location, _ -> new Changed()).add(volume);
     }
 
     void volumeRemoved(NodeLocation location, int volume) {
-        volumes.computeIfAbsent(location, unused -> new Changed()).remove(volume);
+        volumes.computeIfAbsent(location, _ -> new Changed()).remove(volume);
     }
 
     void ecVolumeAdded(NodeLocation location, int volume) {
-        ecVolumes.computeIfAbsent(location, unused -> new Changed()).add(volume);
+        ecVolumes.computeIfAbsent(location, _ -> new Changed()).add(volume);
     }
 
     void ecVolumeRemoved(NodeLocation location, int volume) {
-        ecVolumes.computeIfAbsent(location, unused -> new Changed()).remove(volume);
+        ecVolumes.computeIfAbsent(location, _ -> new Changed()).remove(volume);
     }
 
     /** The registry's entry of this server may be outdated. */

@@ -20,7 +20,7 @@ final class VolumeKinds {
         if (before != null && before.isOf(volume)) return before;
         VolumeKind made = VolumeKind.of(volume);
         if (known.size() >= MAX_KNOWN) known.clear();
-        VolumeKind kind = known.computeIfAbsent(made.report(), unused -> made);
+        VolumeKind kind = known.computeIfAbsent(made.report(), _ -> made);
         last = kind;
         return kind;
     }

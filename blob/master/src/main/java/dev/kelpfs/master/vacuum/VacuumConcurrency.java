@@ -76,7 +76,7 @@ final class VacuumConcurrency {
         try {
             volumes.remove(volume.id().bits());
             for (NodeLocation location : volume.locations()) {
-                busy.computeIfPresent(location.nodeId(), (unused, count) -> count > 1 ? count - 1 : null);
+                busy.computeIfPresent(location.nodeId(), (_, count) -> count > 1 ? count - 1 : null);
             }
             freed.signalAll();
         } finally {

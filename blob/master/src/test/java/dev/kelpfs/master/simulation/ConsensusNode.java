@@ -101,7 +101,7 @@ final class ConsensusNode {
     }
 
     void receive(String from, RaftMessage message) {
-        boolean isTrial = message instanceof AskVote(_, _, _, boolean asTrial, _) && asTrial;
+        boolean isTrial = message instanceof AskVote(var _, var _, var _, boolean asTrial, var _) && asTrial;
         boolean keepsTerm = isTrial || message instanceof AskVote ask && !mayVote(ask);
         if (message.term() > disk.term && !keepsTerm) follow(message.term(), null);
         switch (message) {

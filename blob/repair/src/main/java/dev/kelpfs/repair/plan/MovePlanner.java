@@ -145,6 +145,6 @@ public final class MovePlanner {
     }
 
     private DiskLoads loads(DiskType type) {
-        return loads.computeIfAbsent(type, unused -> new DiskLoads(type, cluster.servers()));
+        return loads.computeIfAbsent(type, _ -> new DiskLoads(type, cluster.servers()));
     }
 }

@@ -90,7 +90,7 @@ public final class RepairPlanner {
             if (size <= chosen.size() || size > volume.placement().copies()) continue;
             List<VolumeReplica> some = new ArrayList<>();
             for (int i = 0; i < best.size(); i++) {
-                if ((choice >>> best.size() - 1 - i & 1) != 0) some.add(best.get(i));
+                if ((choice >>> (best.size() - 1 - i) & 1) != 0) some.add(best.get(i));
             }
             if (PlacementFit.fits(volume.placement(), some.stream().map(VolumeReplica::server).toList())) chosen = some;
         }

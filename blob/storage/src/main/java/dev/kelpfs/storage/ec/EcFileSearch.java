@@ -102,7 +102,7 @@ final class EcFileSearch {
         EcParameters latest = EcParameters.read(disk, List.of());
         for (EcDirectory directory : directories) {
             EcParameters found = EcParameters.read(disk, List.of(files(name, directory).vif()));
-            if (found.encodeEpochNanos() > latest.encodeEpochNanos() || found.datBytes() > 0 && latest.datBytes() == 0) latest = found;
+            if (found.encodeEpochNanos() > latest.encodeEpochNanos() || (found.datBytes() > 0 && latest.datBytes() == 0)) latest = found;
         }
         return latest;
     }

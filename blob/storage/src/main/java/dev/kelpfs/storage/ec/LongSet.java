@@ -40,7 +40,7 @@ final class LongSet {
 
     /** The slot of a key, or the free slot for it. */
     private static int slot(long[] slots, long key) {
-        int slot = (int) (key * SCRAMBLER >>> 32) & slots.length - 1;
+        int slot = (int) ((key * SCRAMBLER) >>> 32) & slots.length - 1;
         while (slots[slot] != 0 && slots[slot] != key) slot = slot + 1 & slots.length - 1;
         return slot;
     }

@@ -38,7 +38,7 @@ final class ShardDirectories {
         long room = disk.space(main.data()).freeBytes() / MIN_SPACE_DIVISOR;
         for (EcDirectory directory : directories) {
             boolean suits = directory.equals(main)
-                    || directory.diskType().equals(main.diskType()) && disk.space(directory.data()).freeBytes() >= room;
+                    || (directory.diskType().equals(main.diskType()) && disk.space(directory.data()).freeBytes() >= room);
             if (suits) counts.put(directory, 0);
         }
         for (EcFileSearch.Found found : search.shards(name, ~shardBits)) {

@@ -50,7 +50,7 @@ public final class VolumeRemoval {
     }
 
     private static void mark(Disk disk, VolumeFiles files) throws IOException {
-        if (disk.exists(files.note()) || !disk.exists(files.idx()) && !disk.exists(files.indexBesideData().idx())) return;
+        if (disk.exists(files.note()) || (!disk.exists(files.idx()) && !disk.exists(files.indexBesideData().idx()))) return;
         try {
             disk.open(files.note(), Open.CREATE).close();
         } catch (DiskFullException full) {

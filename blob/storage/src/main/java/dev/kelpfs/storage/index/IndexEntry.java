@@ -21,7 +21,7 @@ public final class IndexEntry {
 
     /** @param offset multiple of 8; above 32 GiB it wraps around */
     public static long of(long offset, int bodyBytes) {
-        return offset / RecordVersion.UNIT_BYTES << 32 | Integer.toUnsignedLong(bodyBytes);
+        return (offset / RecordVersion.UNIT_BYTES) << 32 | Integer.toUnsignedLong(bodyBytes);
     }
 
     /** Offset in bytes. */
@@ -43,6 +43,6 @@ public final class IndexEntry {
     public static long deleted(long liveEntry) {
         int body = bodyBytes(liveEntry);
         int negated = body == 0 ? DELETED_BODY_BYTES : -body;
-        return liveEntry & ~0xffff_ffffL | Integer.toUnsignedLong(negated);
+        return (liveEntry & ~0xffff_ffffL) | Integer.toUnsignedLong(negated);
     }
 }

@@ -49,7 +49,7 @@ final class IndexSegment {
 
     /** First scrambled key after those of this segment; 0 after the last. */
     long endOrder() {
-        return depth == 0 ? 0 : prefix + 1 << Long.SIZE - depth;
+        return depth == 0 ? 0 : (prefix + 1) << (Long.SIZE - depth);
     }
 
     long find(SlotStore slots, long order) {
@@ -268,7 +268,7 @@ final class IndexSegment {
 
     private static int home(long order, int depth, int capacity) {
         long local = order << depth >>> 32;
-        return (int) (local * (capacity - SPARE_SLOTS) >>> 32);
+        return (int) ((local * (capacity - SPARE_SLOTS)) >>> 32);
     }
 
     private long orderAt(SlotStore slots, int at) {

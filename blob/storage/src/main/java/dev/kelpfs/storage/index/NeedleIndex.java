@@ -89,7 +89,7 @@ public final class NeedleIndex implements AutoCloseable {
 
     private IndexSegment segmentOf(long order) {
         IndexSegment[] all = directory;
-        return all.length == 1 ? all[0] : all[(int) (order >>> Long.numberOfLeadingZeros(all.length) + 1)];
+        return all.length == 1 ? all[0] : all[(int) (order >>> (Long.numberOfLeadingZeros(all.length) + 1))];
     }
 
     /**

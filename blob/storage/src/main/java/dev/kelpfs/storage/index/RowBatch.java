@@ -52,7 +52,7 @@ public final class RowBatch implements AutoCloseable {
 
     /** Takes a row, see {@link NeedleIndex#apply}; it may be added to the index only later. */
     public void add(long keyBits, long entry) {
-        int part = partsBits == 0 ? 0 : (int) (index.order(keyBits) >>> Long.SIZE - partsBits);
+        int part = partsBits == 0 ? 0 : (int) (index.order(keyBits) >>> (Long.SIZE - partsBits));
         int at = part * ROWS_IN_PART + counts[part]++;
         keys[at] = keyBits;
         entries[at] = entry;

@@ -79,7 +79,7 @@ final class SlotStore implements AutoCloseable {
             chunks += more;
             nextInBlock = 0;
         }
-        return (blockCount - 1 << BLOCK_BITS) + nextInBlock++;
+        return ((blockCount - 1) << BLOCK_BITS) + nextInBlock++;
     }
 
     @SuppressWarnings("MustBeClosedChecker") // The store owns the arena and closes it.

@@ -134,7 +134,7 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
                 lastKnownOffset = Math.max(lastKnownOffset, IndexEntry.offset(entry));
                 boolean empty = IndexEntry.bodyBytes(entry) == 0;
                 boolean deletion = IndexEntry.bodyBytes(entry) == IndexEntry.DELETED_BODY_BYTES;
-                if (empty || deletion && !isKnownEmpty(IndexEntry.offset(entry))) knownBodiless.put(IndexEntry.offset(entry), entry);
+                if (empty || (deletion && !isKnownEmpty(IndexEntry.offset(entry)))) knownBodiless.put(IndexEntry.offset(entry), entry);
             });
         }
     }

@@ -111,7 +111,7 @@ public final class IndexReplay {
     private boolean note(long keyBits, long entry) {
         long offset = IndexEntry.offset(entry);
         int bodyBytes = IndexEntry.bodyBytes(entry);
-        if (bodyBytes < IndexEntry.DELETED_BODY_BYTES || offset == 0 && bodyBytes != IndexEntry.DELETED_BODY_BYTES) {
+        if (bodyBytes < IndexEntry.DELETED_BODY_BYTES || (offset == 0 && bodyBytes != IndexEntry.DELETED_BODY_BYTES)) {
             holes = true;
             return false;
         }

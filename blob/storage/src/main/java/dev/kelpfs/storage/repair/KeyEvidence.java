@@ -41,7 +41,7 @@ final class KeyEvidence {
     Match compare(long offset, boolean deletion, long keyBits, long other) throws IOException {
         long otherOffset = IndexEntry.offset(other);
         // A deletion is after the record that it deletes.
-        if (otherOffset == 0 || otherOffset == offset || deletion && otherOffset > offset) return Match.UNKNOWN;
+        if (otherOffset == 0 || otherOffset == offset || (deletion && otherOffset > offset)) return Match.UNKNOWN;
         NeedleHeader content = header(otherOffset);
         if (content == null || content.key().bits() != keyBits || content.bodyBytes() < 0) return Match.UNKNOWN;
         NeedleHeader ownHeader = header(offset);

@@ -119,7 +119,7 @@ final class KeyMismatch {
     /** Returns the last content before the record, or the first one after it if there is none. */
     private long nearerRecord(long known, long entry) {
         long offset = IndexEntry.offset(entry);
-        if (!IndexEntry.isLive(entry) || isDeletion() && offset > offset()) return known;
+        if (!IndexEntry.isLive(entry) || (isDeletion() && offset > offset())) return known;
         long knownOffset = IndexEntry.offset(known);
         if (knownOffset == 0) return entry;
         boolean before = offset < offset();

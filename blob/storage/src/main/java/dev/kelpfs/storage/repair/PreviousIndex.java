@@ -93,7 +93,7 @@ final class PreviousIndex {
     private boolean isLost(long entry) {
         long end = offset + evidence.recordBytes(entry);
         for (Gap gap : gaps) {
-            if (offset != gap.from() && (offset != knownTo || offset < gap.from()) || end > gap.to()) continue;
+            if ((offset != gap.from() && (offset != knownTo || offset < gap.from())) || end > gap.to()) continue;
             knownTo = end;
             return true;
         }

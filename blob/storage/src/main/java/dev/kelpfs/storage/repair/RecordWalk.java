@@ -160,7 +160,7 @@ final class RecordWalk {
         if (version != RecordVersion.V3) return isBodiless(at, kind) ? new Found(at, keyBits, 0, kind, 0) : null;
         int padding = small.getInt(whole - Integer.BYTES);
         long nanos = small.getLong(NeedleHeader.BYTES + Integer.BYTES);
-        if (padding != 0 && kind != Kind.LIVE_EMPTY || ordered && nanos <= lastEpochNanos) return null;
+        if ((padding != 0 && kind != Kind.LIVE_EMPTY) || (ordered && nanos <= lastEpochNanos)) return null;
         return new Found(at, keyBits, 0, kind, nanos);
     }
 

@@ -71,7 +71,7 @@ final class ScrubPass {
         rate.acquire(IndexRow.BYTES);
         int bodyBytes = IndexEntry.bodyBytes(entry);
         if (bodyBytes >= 0) records++;
-        if (bodyBytes < IndexEntry.DELETED_BODY_BYTES || IndexEntry.offset(entry) == 0 && bodyBytes >= 0) {
+        if (bodyBytes < IndexEntry.DELETED_BODY_BYTES || (IndexEntry.offset(entry) == 0 && bodyBytes >= 0)) {
             problem(files.files().idx() + " at " + number * IndexRow.BYTES + ": a row of key " + Long.toHexString(keyBits)
                     + " with offset " + IndexEntry.offset(entry) + " and size " + bodyBytes + " is none that anybody writes");
         }

@@ -133,8 +133,8 @@ public final class PinnedFiles implements AutoCloseable {
         long offset = IndexEntry.offset(entry);
         boolean fits = isBodiless(keyBits, offset)
                 // Offsets of deletions wrap around to 0 past the largest offset that a row can express.
-                || deletion && isBodiless(keyBits, offset + IndexEntry.OFFSET_LIMIT_BYTES);
-        if (!fits || !deletion && IndexEntry.bodyBytes(entry) != 0) {
+                || (deletion && isBodiless(keyBits, offset + IndexEntry.OFFSET_LIMIT_BYTES));
+        if (!fits || (!deletion && IndexEntry.bodyBytes(entry) != 0)) {
             throw new DamagedRecordException(generation.datPath, offset, "the index has " + (deletion ? "the deletion" : "an empty file")
                     + " of key " + Long.toHexString(keyBits) + " there, the data something else");
         }

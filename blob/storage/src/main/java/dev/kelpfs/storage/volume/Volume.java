@@ -165,7 +165,7 @@ public final class Volume {
         if (generation == null) return FindResult.Unmounted.ANSWER;
         long entry = generation.index.find(keyBits);
         boolean readable = IndexEntry.isLive(entry)
-                || evenDeleted && entry != IndexEntry.ABSENT && IndexEntry.bodyBytes(entry) != IndexEntry.DELETED_BODY_BYTES;
+                || (evenDeleted && entry != IndexEntry.ABSENT && IndexEntry.bodyBytes(entry) != IndexEntry.DELETED_BODY_BYTES);
         if (readable) return new FindResult.Hit(new FoundNeedle(health, generation, keyBits, entry));
         generation.release();
         return entry == IndexEntry.ABSENT ? FindResult.Missing.ANSWER : FindResult.Deleted.ANSWER;

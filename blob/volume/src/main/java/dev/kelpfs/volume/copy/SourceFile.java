@@ -49,7 +49,7 @@ record SourceFile(DiskFile file, long bytes, long modifiedEpochSeconds, AutoClos
                     ? ofErasureCoded(store, disk, name(request.getCollection(), id), request.getExt())
                     : ofMounted(store, disk, id, request));
         } catch (NoSuchFileException missing) {
-            if (request.getIgnoreSourceFileNotFound() || !request.getIsEcVolume() && request.getStopOffset() == 0) return Optional.empty();
+            if (request.getIgnoreSourceFileNotFound() || (!request.getIsEcVolume() && request.getStopOffset() == 0)) return Optional.empty();
             throw volumeNotFound(request.getIsEcVolume() ? "not found ec volume id " + id + ": no file " + missing.getFile()
                     : "volume " + id + " has no file " + missing.getFile());
         }

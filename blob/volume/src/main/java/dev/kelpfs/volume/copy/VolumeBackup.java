@@ -244,7 +244,7 @@ public final class VolumeBackup implements AutoCloseable {
             ReadVolumeFileStatusResponse status = status(server, id);
             boolean isVacuumed = copy.collection().text().equals(status.getCollection())
                     && copy.numbers().revision() < status.getCompactionRevision();
-            return isVacuumed || isEarlierStateOf(copy, status) && hasSameStart(copy, server, status);
+            return isVacuumed || (isEarlierStateOf(copy, status) && hasSameStart(copy, server, status));
         } catch (StatusRuntimeException refused) {
             throw new IOException(server + " does not tell of volume " + id + ": " + GrpcStatusText.of(refused.getStatus()), refused);
         }

@@ -226,7 +226,7 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
         respond(out, () -> {
             VolumeId id = new VolumeId(request.getVolumeId());
             long run = shards.volume(id).map(volume -> volume.parameters().encodeEpochNanos()).orElse(0L);
-            boolean concerned = request.getEncodeTsNs() == 0 || run != 0 && run < request.getEncodeTsNs();
+            boolean concerned = request.getEncodeTsNs() == 0 || (run != 0 && run < request.getEncodeTsNs());
             if (concerned) shards.unmount(id, ShardBits.of(request.getShardIdsList()));
             if (shards.volume(id).isEmpty()) coded.changed(id);
             volumesChanged.run();

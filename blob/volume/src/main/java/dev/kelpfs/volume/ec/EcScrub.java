@@ -38,7 +38,7 @@ final class EcScrub {
             last[0] = key;
             int bodyBytes = IndexEntry.bodyBytes(entry);
             boolean inside = bodyBytes <= 0 || IndexEntry.offset(entry) + volume.parameters().version().recordBytes(bodyBytes) <= end;
-            if (ordered && inside || wrong.size() == MAX_DETAILS) return;
+            if ((ordered && inside) || wrong.size() == MAX_DETAILS) return;
             wrong.add("key " + Long.toHexString(key) + (ordered ? " lies past the end of the shards" : " is out of order in the index"));
         });
         return wrong;

@@ -98,7 +98,7 @@ public final class ShardLocations {
             long earlier = lookupsBegun.get();
             synchronized (this) {
                 Found last = found;
-                if (last != null && (last.lookup > earlier || !last.answered && isYounger(last, MIN_INTERVAL))) return last.holders;
+                if (last != null && (last.lookup > earlier || (!last.answered && isYounger(last, MIN_INTERVAL)))) return last.holders;
                 return ask(last);
             }
         }

@@ -73,7 +73,7 @@ final class FileResponses {
      * @return empty if {@link #respond} has to do it
      */
     Optional<Response> now(Exchange exchange, ReadRequest readRequest, NeedleMetadata record, ByteBuf data) {
-        if (record.isManifest() && !readRequest.query().manifestItself() || picture(readRequest, record.name()).isPresent()) {
+        if ((record.isManifest() && !readRequest.query().manifestItself()) || picture(readRequest, record.name()).isPresent()) {
             return Optional.empty();
         }
         // The buffer also has the names in the record, so it is kept until the headers are set.

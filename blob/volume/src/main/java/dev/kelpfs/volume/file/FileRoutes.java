@@ -44,13 +44,13 @@ public final class FileRoutes {
         InFlightLimiter downloads = limiter(services.limits().downloads(), metrics::downloadHeldBack);
         InFlightLimiter uploads = limiter(services.limits().uploads(), metrics::uploadHeldBack);
         metrics.gauge("in_flight_download_size", "bytes of downloads in flight that count for the"
-                + " limit", out -> out.call(downloads.inFlightBytes()));
+                + " limit", out -> out.call((double) downloads.inFlightBytes()));
         metrics.gauge("in_flight_upload_size", "bytes of uploads in flight that count for the"
-                + " limit", out -> out.call(uploads.inFlightBytes()));
+                + " limit", out -> out.call((double) uploads.inFlightBytes()));
         metrics.gauge("concurrent_download_limit", "limit for bytes in flight; 0 for"
-                + " none", out -> out.call(services.limits().downloads().limitBytes()));
+                + " none", out -> out.call((double) services.limits().downloads().limitBytes()));
         metrics.gauge("concurrent_upload_limit", "limit for bytes in flight; 0 for"
-                + " none", out -> out.call(services.limits().uploads().limitBytes()));
+                + " none", out -> out.call((double) services.limits().uploads().limitBytes()));
         RecordReads records = new RecordReads(services.volumes().store());
         reads = new NeedleReads(services, records, responses, elsewhere, downloads);
         RecordAppender appender = new RecordAppender(services);

@@ -59,7 +59,7 @@ final class UploadChecks {
     static void requireLasting(Request request, UploadQuery query, Volume volume) {
         Ttl limit = volume.ttl();
         boolean isForEver = query.ttl().isNone() && !request.parameter("ttl").orElse("").isEmpty();
-        if (limit.isNone() || !isForEver && query.ttl().duration().compareTo(limit.duration()) <= 0) return;
+        if (limit.isNone() || (!isForEver && query.ttl().duration().compareTo(limit.duration()) <= 0)) return;
         String hint = isForEver ? "for ever; nothing was stored; ask a master for an id without a time to live"
                 : query.ttl() + "; nothing was stored; ask a master for an id with it: /dir/assign?ttl=" + query.ttl();
         throw new HttpException(400, "volume " + volume.id() + " expires with all its files after " + limit + ", and the file should live "

@@ -235,7 +235,7 @@ final class HeartbeatStream {
         // This message has no sizes and no marks. Until those follow, a volume that came from elsewhere seems to be empty and writable.
         boolean hasNew = delta.message().filter(message -> message.getNewVolumesCount() > 0).isPresent();
         // If no volume was added or removed, one has changed, for example to read-only.
-        if (isUnexplained || hasNew && volumes.changesOnly()) sendVolumes(out);
+        if (isUnexplained || (hasNew && volumes.changesOnly())) sendVolumes(out);
     }
 
     private void farewell(StreamObserver<Heartbeat> out) {

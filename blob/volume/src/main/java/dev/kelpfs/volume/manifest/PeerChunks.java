@@ -142,7 +142,7 @@ public final class PeerChunks implements AutoCloseable {
                 HttpResponse<String> answer =
                         client().send(request(holder, chunk, path, keys.write()).DELETE().build(), BodyHandlers.ofString());
                 int status = answer.statusCode();
-                if (status >= OK && status < MULTIPLE_CHOICES || status == NOT_FOUND) return Optional.empty();
+                if ((status >= OK && status < MULTIPLE_CHOICES) || status == NOT_FOUND) return Optional.empty();
                 reason = "[" + status + "] " + url(holder, chunk) + ": " + answer.body();
             } catch (IOException unreachable) {
                 reason = url(holder, chunk) + ": " + unreachable;

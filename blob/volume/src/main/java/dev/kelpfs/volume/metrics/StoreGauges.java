@@ -13,7 +13,7 @@ public final class StoreGauges {
     private StoreGauges() {}
 
     public static void register(VolumeMetrics metrics, Store store, long startEpochSeconds) {
-        metrics.gauge("start_time_seconds", "when the server was started", out -> out.call(startEpochSeconds));
+        metrics.gauge("start_time_seconds", "when the server was started", out -> out.call((double) startEpochSeconds));
         metrics.gauge("max_volumes", "maximum number of volumes in all directories", out -> out.call(
                 store.report().directories().stream().mapToInt(DirectoryReport::effectiveMaxVolumes).sum()));
         metrics.gauge("volumes", "mounted volumes",
@@ -36,10 +36,10 @@ public final class StoreGauges {
         metrics.gauge("resource", "space of the disks",
                 out -> store.report().directories().forEach(directory -> {
                     String name = directory.path().toString();
-                    out.call(directory.space().totalBytes(), name, "all");
-                    out.call(directory.space().usedBytes(), name, "used");
-                    out.call(directory.space().freeBytes(), name, "free");
-                    out.call(directory.space().freeBytes(), name, "avail");
+                    out.call((double) directory.space().totalBytes(), name, "all");
+                    out.call((double) directory.space().usedBytes(), name, "used");
+                    out.call((double) directory.space().freeBytes(), name, "free");
+                    out.call((double) directory.space().freeBytes(), name, "avail");
                 }),
                 "name", "type");
     }

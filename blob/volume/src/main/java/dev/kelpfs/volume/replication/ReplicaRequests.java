@@ -117,7 +117,7 @@ final class ReplicaRequests {
         }
         head.append("filename*=utf-8''");
         for (byte b : name.getBytes(StandardCharsets.UTF_8)) {
-            boolean letter = b >= 'a' && b <= 'z' || b >= 'A' && b <= 'Z' || b >= '0' && b <= '9';
+            boolean letter = (b >= 'a' && b <= 'z') || (b >= 'A' && b <= 'Z') || (b >= '0' && b <= '9');
             if (letter) head.append((char) b);
             else head.append(String.format("%%%02X", b & 0xff));
         }

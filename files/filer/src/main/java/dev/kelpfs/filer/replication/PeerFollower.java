@@ -201,7 +201,7 @@ final class PeerFollower implements AutoCloseable {
 
     private void save(LogPosition position) throws IOException {
         boolean isFirst = position.start() != saved.start() || saved.nanos() == 0;
-        if (!position.isBehind(saved) || !isFirst && parts.ticker().since(savedNanos).compareTo(SAVE_POSITION) < 0) return;
+        if (!position.isBehind(saved) || (!isFirst && parts.ticker().since(savedNanos).compareTo(SAVE_POSITION) < 0)) return;
         StoreTransaction change = parts.log().begin();
         change.putValue(positionKey(signature), position.encode());
         parts.log().commit(change);

@@ -31,7 +31,7 @@ record AccessTime(Instant time) {
         Instant last = Instant.ofEpochSecond(known.getAtime(), known.getAtimeNs());
         boolean isBeforeChange = !last.isAfter(Instant.ofEpochSecond(known.getMtime(), known.getMtimeNs()))
                 || !last.isAfter(Instant.ofEpochSecond(known.getCtime(), known.getCtimeNs()));
-        if (!time.isAfter(last) || !isBeforeChange && Duration.between(last, time).compareTo(INTERVAL) < 0) return entry;
+        if (!time.isAfter(last) || (!isBeforeChange && Duration.between(last, time).compareTo(INTERVAL) < 0)) return entry;
         return entry.toBuilder()
                 .setAttributes(known.toBuilder().setAtime(time.getEpochSecond()).setAtimeNs(time.getNano())).build();
     }

@@ -29,7 +29,7 @@ final class MountRegistry {
 
     synchronized void register(MountRegisterRequest request, long nowNanos) {
         dropOld();
-        if (request.getPeerAddr().isEmpty() || mounts.size() >= MAX_MOUNTS && !mounts.containsKey(request.getPeerAddr())) return;
+        if (request.getPeerAddr().isEmpty() || (mounts.size() >= MAX_MOUNTS && !mounts.containsKey(request.getPeerAddr()))) return;
         int seconds = request.getTtlSeconds() <= 0 ? DEFAULT_SECONDS : Math.min(request.getTtlSeconds(), MAX_SECONDS);
         MountInfo info = MountInfo.newBuilder()
                 .setPeerAddr(request.getPeerAddr()).setRack(request.getRack()).setDataCenter(request.getDataCenter())

@@ -65,7 +65,7 @@ public record ClusterData(KelpClient masters, String group, int store, String us
 
     /** Filers of a group follow each other. One without a group stands alone, also beside those of SeaweedFS. */
     private boolean isOfThisFiler(RegisteredFiler other) {
-        return other.getStore() == store || !group.isEmpty() && other.getGroup().equals(group);
+        return other.getStore() == store || (!group.isEmpty() && other.getGroup().equals(group));
     }
 
     private Set<String> filers(String ofGroup) throws IOException {

@@ -113,7 +113,7 @@ public final class PeerVolumes {
         }
         try (PeerResponse answer = peers.open(request)) {
             if (answer.status() == UNAUTHORIZED && !access.volumeReads().isSet()) needsForeignTokens = true;
-            boolean isPart = answer.status() == PARTIAL || answer.status() == OK && offset == 0;
+            boolean isPart = answer.status() == PARTIAL || (answer.status() == OK && offset == 0);
             return isPart ? read(answer, (int) length) : Optional.empty();
         } catch (PeerException failed) {
             if (failed.kind() == PeerFailure.TIMEOUT) silentReaders.add(server);

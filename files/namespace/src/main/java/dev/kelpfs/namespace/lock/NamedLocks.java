@@ -118,7 +118,7 @@ public final class NamedLocks {
         for (Lock lock : locks) {
             Lock known = newer.get(lock.getName());
             Optional<Lock> held = known == null ? find(lock.getName()) : Optional.of(known);
-            if (lock.getExpiredAtNs() <= now || held.isPresent() && AGE.compare(lock, held.get()) <= 0) continue;
+            if (lock.getExpiredAtNs() <= now || (held.isPresent() && AGE.compare(lock, held.get()) <= 0)) continue;
             newer.put(lock.getName(), lock.toBuilder().clearIsBackup()
                     .setExpiredAtNs(Math.min(lock.getExpiredAtNs(), now + MAX_LEASE.toNanos())).build());
         }

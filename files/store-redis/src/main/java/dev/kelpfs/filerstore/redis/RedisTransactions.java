@@ -209,7 +209,7 @@ final class RedisTransactions {
         Object now = connection.getMany(2).getLast();
         if (now instanceof JedisDataException refused) throw refused;
         if (isOwner(now)) return true;
-        boolean isRestored = now == null || previous.isPresent() && now instanceof byte[] found && Arrays.equals(found, previous.get());
+        boolean isRestored = now == null || (previous.isPresent() && now instanceof byte[] found && Arrays.equals(found, previous.get()));
         if (!isRestored) return false;
         takeOver(connection);
         ask(connection, new CommandArguments(Command.UNWATCH));

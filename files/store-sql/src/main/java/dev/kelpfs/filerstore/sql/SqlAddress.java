@@ -49,7 +49,7 @@ record SqlAddress(String url, String user, String password, Map<String, String> 
             options.put("socketTimeout", "30");
         } else {
             settings.refuse("client_crt", "TLS to this database works without a certificate of the client only");
-            boolean isEncrypted = settings.flag("enable_tls", false) || !name.tls().isEmpty() && !name.tls().equals("false");
+            boolean isEncrypted = settings.flag("enable_tls", false) || (!name.tls().isEmpty() && !name.tls().equals("false"));
             boolean trustsAll = settings.flag("tls_insecure_skip_verify", false) || name.tls().equals("skip-verify");
             options.put("sslMode", !isEncrypted ? "" : trustsAll ? "trust" : "verify-full");
             options.put("serverSslCert", isEncrypted ? settings.text("ca_crt", "") : "");

@@ -29,7 +29,7 @@ final class Tables {
     record Table(String name, boolean isOrdered, boolean isPadded) {
         /** Whether it keeps that name apart from all others, and in its place. */
         boolean canHold(String text) {
-            return !isPadded || !text.endsWith(" ") && text.chars().noneMatch(letter -> letter < ' ');
+            return !isPadded || (!text.endsWith(" ") && text.chars().noneMatch(letter -> letter < ' '));
         }
     }
 

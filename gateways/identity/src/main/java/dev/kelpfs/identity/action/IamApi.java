@@ -141,7 +141,7 @@ public final class IamApi {
         Decision decision = decide(call, resource);
         boolean isAboutOneself = ABOUT_ONESELF.contains(call.action()) && caller.principal().isUser()
                 && (!call.form().has(Users.NAME) || call.form().text(Users.NAME).equals(call.userName()));
-        boolean isAllowed = decision == Decision.ALLOW || decision == Decision.NONE && (caller.isAdministrator() || isAboutOneself);
+        boolean isAllowed = decision == Decision.ALLOW || (decision == Decision.NONE && (caller.isAdministrator() || isAboutOneself));
         if (isAllowed && !isOfUser) return;
         throw IamError.ACCESS_DENIED.failure("User: " + caller.principal().arn() + " is not authorized to perform: iam:" + call.action()
                 + " on resource: " + resource + (isOfUser ? ", because sessions of GetSessionToken cannot call IAM" : ""));

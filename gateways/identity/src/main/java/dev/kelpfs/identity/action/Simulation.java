@@ -136,7 +136,7 @@ final class Simulation {
         String bucket = slash < 0 ? place : place.substring(0, slash);
         Optional<ActionKind> kind = kinds.apply(action.toLowerCase(Locale.ROOT));
         boolean isAllowed = who.isAdministrator()
-                || kind.isPresent() && who.isAllowed(kind.get(), bucket, slash < 0 ? "" : place.substring(slash + 1));
+                || (kind.isPresent() && who.isAllowed(kind.get(), bucket, slash < 0 ? "" : place.substring(slash + 1)));
         return isAllowed ? Optional.of(new Reason(Decision.ALLOW, who.name(), "actions")) : Optional.empty();
     }
 

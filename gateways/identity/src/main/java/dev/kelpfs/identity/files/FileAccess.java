@@ -71,8 +71,8 @@ public final class FileAccess {
         if (!action.bucket().isEmpty() && isDenied(caller, files.buckets().child(action.bucket()), request)) return false;
         Decision decision = caller.identity.decide(request);
         return decision == Decision.ALLOW
-                || decision == Decision.NONE && caller.identity.isWithinLimits(request)
-                        && caller.identity.isAllowed(action.kind(), action.bucket(), action.key());
+                || (decision == Decision.NONE && caller.identity.isWithinLimits(request)
+                        && caller.identity.isAllowed(action.kind(), action.bucket(), action.key()));
     }
 
     /**
@@ -119,7 +119,7 @@ public final class FileAccess {
         // Each bucket has an owner and a policy of its own.
         boolean hasBuckets = path.equals(files.buckets()) || files.buckets().isBelow(path);
         return allows(caller, use, path)
-                && (!hasBuckets && SecretDirectories.below(path).isEmpty() || caller.identity.isAdministrator());
+                && ((!hasBuckets && SecretDirectories.below(path).isEmpty()) || caller.identity.isAdministrator());
     }
 
     /** Whether two files of a directory can have different rights. */

@@ -124,9 +124,9 @@ record Condition(
         if (wantedNow.size() < values.size()) return unknown;
         List<String> given = request.keys().apply(key);
         if (operator.equals(NULL)) return values.stream().anyMatch(wanted -> test.test(wanted, Boolean.toString(given.isEmpty())));
-        if (given.isEmpty()) return ifExists || quantifier == Quantifier.ALL || quantifier == Quantifier.NONE && isNegative;
+        if (given.isEmpty()) return ifExists || quantifier == Quantifier.ALL || (quantifier == Quantifier.NONE && isNegative);
         Predicate<String> matches = each -> isNegative != wantedNow.stream().anyMatch(wanted -> test.test(wanted, each));
-        boolean needsAll = quantifier == Quantifier.ALL || quantifier == Quantifier.NONE && isNegative;
+        boolean needsAll = quantifier == Quantifier.ALL || (quantifier == Quantifier.NONE && isNegative);
         return needsAll ? given.stream().allMatch(matches) : given.stream().anyMatch(matches);
     }
 

@@ -145,7 +145,7 @@ public final class AuthorizationCodeFlow {
         IdentityProvider provider = new IdentityProvider(client.issuer, List.of(client.id), Optional.empty());
         Claims claims = tokens.check(token, issuer -> Optional.of(provider).filter(known -> known.issuer().equals(issuer)));
         List<String> party = claims.texts("azp");
-        if (!claims.audience().contains(client.id) || !party.isEmpty() && !party.equals(List.of(client.id))) {
+        if (!claims.audience().contains(client.id) || (!party.isEmpty() && !party.equals(List.of(client.id)))) {
             throw invalid("it is for " + claims.audience() + " and was asked for by " + party + ", expected " + client.id);
         }
         Instant expires = claims.claims().get("exp") instanceof Date time ? time.toInstant() : Instant.EPOCH;

@@ -42,7 +42,7 @@ public record IamAccount(String separate, String number) {
 
     /** Whether the number in an ARN means this account. */
     public boolean isOwn(String other) {
-        return other.equals(number) || separate.isEmpty() && (other.isEmpty() || other.equals(Principal.DEFAULT_ACCOUNT));
+        return other.equals(number) || (separate.isEmpty() && (other.isEmpty() || other.equals(Principal.DEFAULT_ACCOUNT)));
     }
 
     /** @param records that it has of a kind @throws dev.kelpfs.identity.protocol.IamException LimitExceeded if there can be no more */

@@ -28,7 +28,7 @@ record ChunksByPlace(Entry file, boolean isOrdered) {
         if (!isOrdered) return file;
         int first = 0;
         for (int behind = file.getChunksCount(); first < behind; ) {
-            int middle = first + behind >>> 1;
+            int middle = (first + behind) >>> 1;
             FileChunk chunk = file.getChunks(middle);
             if (chunk.getOffset() + chunk.getSize() <= from) first = middle + 1;
             else behind = middle;

@@ -276,7 +276,7 @@ public final class OpenInode {
             }
             boolean wasAppending = pending != null && pending.hasAppendedAt();
             boolean hasOtherData = pending != null && !wasAppending && (pending.hasCutTo() || hasNewData());
-            if (wasAppending && !appends || appends && hasOtherData ) commit(false);
+            if ((wasAppending && !appends) || (appends && hasOtherData) ) commit(false);
             takeContentOut();
             long at = appends ? size : offset;
             EntryModification.Builder change = pending();

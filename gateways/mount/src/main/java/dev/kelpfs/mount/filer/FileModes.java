@@ -52,7 +52,7 @@ public final class FileModes {
             case BLOCK_DEVICE -> EntryMode.DEVICE;
             default -> 0;
         };
-        return kind | mode & PERMISSIONS;
+        return kind | (mode & PERMISSIONS);
     }
 
     /** The mode of a file that was changed by somebody who must not pass on the rights of its owner. */

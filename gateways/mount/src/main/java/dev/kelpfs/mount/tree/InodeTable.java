@@ -107,7 +107,7 @@ public final class InodeTable {
     /** The node at an absolute path, if the kernel knows it and all directories above. */
     public synchronized Optional<Inode> find(String path) {
         String top = root.name();
-        if (!path.startsWith(top) || path.length() > top.length() && path.charAt(top.length()) != '/') return Optional.empty();
+        if (!path.startsWith(top) || (path.length() > top.length() && path.charAt(top.length()) != '/')) return Optional.empty();
         Inode node = root;
         for (String name : path.substring(top.length()).split("/")) {
             if (name.isEmpty()) continue;

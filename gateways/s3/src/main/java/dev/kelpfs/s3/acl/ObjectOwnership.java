@@ -47,7 +47,7 @@ public enum ObjectOwnership {
 
     /** The account that owns a new object. @param canned value of the header {@code x-amz-acl}; empty if it is missing */
     String ownerOf(String uploader, String bucketOwner, String canned) {
-        boolean isBucketOwners = this == BUCKET_OWNER_ENFORCED || this == BUCKET_OWNER_PREFERRED && canned.equals(FOR_BUCKET_OWNER);
+        boolean isBucketOwners = this == BUCKET_OWNER_ENFORCED || (this == BUCKET_OWNER_PREFERRED && canned.equals(FOR_BUCKET_OWNER));
         return isBucketOwners && !bucketOwner.isEmpty() ? bucketOwner : uploader;
     }
 }

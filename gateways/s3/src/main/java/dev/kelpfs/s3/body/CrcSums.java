@@ -37,7 +37,7 @@ final class CrcSums {
     private static long[] oneZeroBit(long polynomial, int width) {
         long[] map = new long[width];
         map[0] = polynomial;
-        for (int i = 1; i < width; i++) map[i] = 1L << i - 1;
+        for (int i = 1; i < width; i++) map[i] = 1L << (i - 1);
         return map;
     }
 

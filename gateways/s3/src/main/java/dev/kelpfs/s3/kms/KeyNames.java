@@ -15,7 +15,7 @@ final class KeyNames {
 
     /** Whether a client leaves the choice to the server. */
     static boolean isDefault(String id) {
-        return id.isEmpty() || id.equals(DEFAULT) || id.startsWith("arn:") && id.endsWith(":" + DEFAULT);
+        return id.isEmpty() || id.equals(DEFAULT) || (id.startsWith("arn:") && id.endsWith(":" + DEFAULT));
     }
 
     /** The name at the engine: the last part of an ARN or alias. Empty if no key can have it. */

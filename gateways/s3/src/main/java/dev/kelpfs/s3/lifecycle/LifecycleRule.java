@@ -78,7 +78,7 @@ record LifecycleRule(
 
     /** Whether to remove a delete marker that is the only version of its object. */
     boolean removes(StoredObject marker, Instant now) {
-        return isEnabled && expiration.removesMarkers && filter.matches(marker) || expires(marker, now);
+        return (isEnabled && expiration.removesMarkers && filter.matches(marker)) || expires(marker, now);
     }
 
     /**

@@ -239,7 +239,7 @@ final class LifecycleRules {
 
     private static void write(XmlWriter xml, Filter filter) {
         int parts = filter.tags().size() + (filter.moreThan() >= 0 ? 1 : 0) + (filter.lessThan() < Long.MAX_VALUE ? 1 : 0);
-        boolean isGroup = parts > 1 || parts == 1 && !filter.prefix().isEmpty();
+        boolean isGroup = parts > 1 || (parts == 1 && !filter.prefix().isEmpty());
         if (isGroup) xml.open("And");
         if (!filter.prefix().isEmpty() || parts == 0) xml.text("Prefix", filter.prefix());
         new TreeMap<>(filter.tags()).forEach((key, value) -> xml.open("Tag").text("Key", key).text("Value", value).close());

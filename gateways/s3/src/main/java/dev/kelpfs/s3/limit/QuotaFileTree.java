@@ -51,7 +51,7 @@ public final class QuotaFileTree extends ForwardingFileTree {
                 return preparation.prepare(written);
             }, step);
         } catch (IOException | RuntimeException failed) {
-            boolean isDiscarded = stored.isEmpty() || failed instanceof Refusal refusal && refusal.changedNothing();
+            boolean isDiscarded = stored.isEmpty() || (failed instanceof Refusal refusal && refusal.changedNothing());
             // If nobody knows whether the entry was written, its size may count already or soon.
             if (isDiscarded && !stored.isEmpty()) usage.settled(stored);
             if (isDiscarded) reservation.release();

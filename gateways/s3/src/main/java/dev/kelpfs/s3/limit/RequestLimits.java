@@ -96,7 +96,7 @@ public final class RequestLimits {
     private void take(List<Taken> mine, S3CircuitBreakerOptions options, String name, String scope, long amount) {
         long limit = options.getActionsOrDefault(name, 0);
         if (limit <= 0) return;
-        AtomicLong counter = running.computeIfAbsent(scope + name, unused -> new AtomicLong());
+        AtomicLong counter = running.computeIfAbsent(scope + name, _ -> new AtomicLong());
         mine.add(new Taken(counter, amount));
         if (counter.addAndGet(amount) <= limit) return;
         throw S3Error.SLOW_DOWN.failure("Please reduce your request rate: the limit of " + scope + name + " is " + limit);

@@ -23,7 +23,7 @@ final class VersionedNames {
 
     /** Whether this key was neither returned before, nor sorts before the first one. */
     boolean isNew(String key) {
-        return !last.startsWith(key) || !hasBegun && last.length() == key.length();
+        return !last.startsWith(key) || (!hasBegun && last.length() == key.length());
     }
 
     /** The keys before a name whose versions can be listed after it, in order. */
@@ -32,7 +32,7 @@ final class VersionedNames {
         for (int end = 1; end < name.length(); end++) {
             char next = name.charAt(end);
             // Only names that go on with one of these characters are between a key and the directory of its versions.
-            if (next > '.' || next == '.' && name.substring(end).compareTo(VersionFolder.SUFFIX) >= 0) continue;
+            if (next > '.' || (next == '.' && name.substring(end).compareTo(VersionFolder.SUFFIX) >= 0)) continue;
             String key = name.substring(0, end);
             if (isNew(key)) keys.add(key);
         }

@@ -66,7 +66,7 @@ public final class BucketSizes {
 
     private void register(PrometheusRegistry registry, String name, String help, ToLongFunction<Size> value) {
         GaugeWithCallback.builder().name(PREFIX + name).help(help).labelNames("bucket")
-                .callback(gauge -> current().forEach((bucket, size) -> gauge.call(value.applyAsLong(size), bucket))).register(registry);
+                .callback(gauge -> current().forEach((bucket, size) -> gauge.call((double) value.applyAsLong(size), bucket))).register(registry);
     }
 
     private static TopologyInfo ask(RpcChannels channels, List<ServerAddress> masters) {

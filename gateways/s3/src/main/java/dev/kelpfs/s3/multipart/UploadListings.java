@@ -122,6 +122,6 @@ public final class UploadListings {
     /** Whether an upload is after the marker. A marker without an id skips all uploads of its key. */
     private static boolean isBehind(String key, String id, Listed marker) {
         int order = NameOrder.BY_BYTES.compare(key, marker.key);
-        return order > 0 || order == 0 && !marker.id.isEmpty() && id.compareTo(marker.id) > 0;
+        return order > 0 || (order == 0 && !marker.id.isEmpty() && id.compareTo(marker.id) > 0);
     }
 }

@@ -58,7 +58,7 @@ record TargetDefinitions(FileTree files) {
         Optional<Entry> file = name.isEmpty() || name.get().id().contains("/") ? Optional.empty()
                 : files.find(DIRECTORY.child(name.get().id() + END));
         Optional<TargetDefinition> definition = file.isEmpty() ? Optional.empty() : Optional.of(read(file.get()));
-        if (definition.isEmpty() || !name.get().kind().isEmpty() && !definition.get().kind().equals(name.get().kind())) {
+        if (definition.isEmpty() || (!name.get().kind().isEmpty() && !definition.get().kind().equals(name.get().kind()))) {
             throw refused(arn, "there is no target " + arn + "; s3.events in weed shell lists them, and defines new ones");
         }
         try {

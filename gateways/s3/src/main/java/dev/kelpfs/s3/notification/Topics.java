@@ -116,7 +116,7 @@ public final class Topics {
         if (ofTopic == Decision.DENY || ofCaller == Decision.DENY) return false;
         boolean hasRight = ofCaller == Decision.ALLOW || caller.isAdministrator();
         return account(caller).equals(topic.account) ? hasRight || ofTopic == Decision.ALLOW
-                : caller.isAdministrator() || hasRight && ofTopic == Decision.ALLOW;
+                : caller.isAdministrator() || (hasRight && ofTopic == Decision.ALLOW);
     }
 
     /**

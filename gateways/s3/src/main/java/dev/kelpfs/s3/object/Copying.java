@@ -85,7 +85,7 @@ public final class Copying {
     /** A body of unknown length may be empty: proxies make it of a request whose end comes later than its head. */
     private static boolean hasContent(S3Call call) throws IOException {
         long bytes = call.request().contentLength();
-        return bytes > 0 || bytes == Request.UNKNOWN_LENGTH && call.document().length > 0;
+        return bytes > 0 || (bytes == Request.UNKNOWN_LENGTH && call.document().length > 0);
     }
 
     private static Response describe(StoredObject copy, StoredObject source, Optional<ObjectChecksum> checksum) {

@@ -84,7 +84,7 @@ final class ObjectVersions {
             return !VersionId.isReversed(version.versionId());
         });
         Optional<StoredObject> withoutId = except.equals(VersionId.NULL) ? Optional.empty() : nullVersion(entries, place);
-        if (best[0] == null || withoutId.isPresent() && withoutId.get().versionNanos() > best[0].versionNanos()) return withoutId;
+        if (best[0] == null || (withoutId.isPresent() && withoutId.get().versionNanos() > best[0].versionNanos())) return withoutId;
         return Optional.of(best[0]);
     }
 

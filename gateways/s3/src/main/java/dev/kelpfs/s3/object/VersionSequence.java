@@ -52,7 +52,7 @@ final class VersionSequence {
      */
     boolean visit(String after) throws IOException {
         isFirst = after.isEmpty();
-        boolean goesOn = after.isEmpty() || after.equals(VersionId.NULL) ? visitFromNull(after) : visitAfter(after);
+        boolean goesOn = (after.isEmpty() || after.equals(VersionId.NULL)) ? visitFromNull(after) : visitAfter(after);
         return goesOn && (withoutId.isEmpty() || showWithoutId());
     }
 
@@ -101,7 +101,7 @@ final class VersionSequence {
         });
         all.sort(ORDER);
         for (StoredObject each : all) {
-            boolean isPast = each.versionNanos() > before || each.versionNanos() == before && each.versionId().compareTo(after) <= 0;
+            boolean isPast = each.versionNanos() > before || (each.versionNanos() == before && each.versionId().compareTo(after) <= 0);
             if (!isPast && !show(each)) return false;
         }
         return true;

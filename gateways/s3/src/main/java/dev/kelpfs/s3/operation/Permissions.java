@@ -74,7 +74,7 @@ public interface Permissions {
     /** Whether headers have an access control list. @param harmless names of lists that let in nobody new */
     private static boolean grants(HttpHeaders headers, Set<String> harmless) {
         String canned = headers.get("x-amz-acl", "");
-        return !canned.isEmpty() && !harmless.contains(canned)
+        return (!canned.isEmpty() && !harmless.contains(canned))
                 || HeaderNames.anyStartsWith(headers, "x-amz-grant-");
     }
 }

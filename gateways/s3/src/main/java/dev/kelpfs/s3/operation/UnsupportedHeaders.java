@@ -31,7 +31,7 @@ public final class UnsupportedHeaders {
             }
         }
         for (String name : HEADERS) {
-            if (!request.headers().contains(name) || name.equals(RANGE) && losesNothing(request)) continue;
+            if (!request.headers().contains(name) || (name.equals(RANGE) && losesNothing(request))) continue;
             throw S3Error.NOT_IMPLEMENTED.failure("what the header " + name + " requests is not supported yet; nothing was changed");
         }
     }

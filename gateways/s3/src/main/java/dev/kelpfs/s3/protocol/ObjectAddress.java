@@ -33,7 +33,7 @@ public record ObjectAddress(String bucket, String key) {
             StringBuilder clean = new StringBuilder(key.length());
             for (int i = 0; i < key.length(); i++) {
                 char c = key.charAt(i);
-                if (c != '/' || !clean.isEmpty() && clean.charAt(clean.length() - 1) != '/') clean.append(c);
+                if (c != '/' || (!clean.isEmpty() && clean.charAt(clean.length() - 1) != '/')) clean.append(c);
             }
             key = clean.toString();
         }
@@ -45,7 +45,7 @@ public record ObjectAddress(String bucket, String key) {
         for (int from = 0; from < key.length(); ) {
             int slash = key.indexOf('/', from);
             int to = slash < 0 ? key.length() : slash;
-            if (key.charAt(from) == '.' && (to - from == 1 || to - from == 2 && key.charAt(from + 1) == '.')) throw impossible(key);
+            if (key.charAt(from) == '.' && (to - from == 1 || (to - from == 2 && key.charAt(from + 1) == '.'))) throw impossible(key);
             boolean mayBeLong = to - from > MAX_NAME_BYTES / MOST_BYTES_PER_CHAR;
             if (mayBeLong && key.substring(from, to).getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES) {
                 throw S3Error.KEY_TOO_LONG.failure("between two slashes, a key has at most " + MAX_NAME_BYTES + " bytes");

@@ -14,7 +14,7 @@ public final class UriEncoding {
         StringBuilder out = new StringBuilder(text.length() + 8);
         for (byte b : text.getBytes(StandardCharsets.UTF_8)) {
             char c = (char) (b & 0xff);
-            if (isPlain(c) || keepsSlashes && c == '/') out.append(c);
+            if (isPlain(c) || (keepsSlashes && c == '/')) out.append(c);
             else out.append('%').append(HEX[c >> 4]).append(HEX[c & 15]);
         }
         return out.toString();
@@ -22,7 +22,7 @@ public final class UriEncoding {
 
     /** Whether a character stands for itself. */
     public static boolean isPlain(char c) {
-        return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || c == '-' || c == '.' || c == '_' || c == '~';
+        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' || c == '.' || c == '_' || c == '~';
     }
 
     private static boolean isPlain(String text, boolean keepsSlashes) {

@@ -128,7 +128,7 @@ public final class Authorizer {
                         || isGranted(operation.ofLatest(), entry.get(), key, version, caller, false));
             }
             // What an operator lets strangers do is not about the buckets of such accounts, either.
-            if (ofBucket == Decision.ALLOW || ofCaller == Decision.ALLOW && !isOfOthers) return true;
+            if (ofBucket == Decision.ALLOW || (ofCaller == Decision.ALLOW && !isOfOthers)) return true;
             // In such an account everybody but the root user has what policies allow, and nothing else.
             if (caller.account().isSeparate()) return false;
             if (!isOfOthers && caller.isAllowed(operation.action(), bucket, where)) return true;
@@ -137,7 +137,7 @@ public final class Authorizer {
             // Who may make a bucket, which was asked before, will own it and may set it up at once.
             boolean isSetUp = operation != S3Operation.CREATE_BUCKET && OF_NEW_BUCKETS.contains(operation);
             if (entry.isEmpty()) return isSetUp && !isAnonymous && isWhole(bucket, caller, keys);
-            return !isAnonymous && isOwners(operation.ofLatest(), entry.get(), key, version, caller, keys)
+            return (!isAnonymous && isOwners(operation.ofLatest(), entry.get(), key, version, caller, keys))
                     || isGranted(operation.ofLatest(), entry.get(), key, version, caller, isAnonymous);
         };
         return new Permissions() {

@@ -118,7 +118,7 @@ final class RequestKeys {
 
     private boolean createsObject() {
         boolean isUpload = parameters.has("uploadId");
-        return request.method().equals(HttpMethod.PUT) && !isUpload || request.method().equals(HttpMethod.POST) && (isUpload || isForm());
+        return (request.method().equals(HttpMethod.PUT) && !isUpload) || (request.method().equals(HttpMethod.POST) && (isUpload || isForm()));
     }
 
     private boolean isForm() {

@@ -20,7 +20,7 @@ final class AttributeChange {
         return switch (name) {
             case "permissions" -> {
                 int bits = TreeAttributes.bits(permissions(value));
-                yield attributes -> attributes.setFileMode(attributes.getFileMode() & ~PERMISSIONS | bits);
+                yield attributes -> attributes.setFileMode((attributes.getFileMode() & ~PERMISSIONS) | bits);
             }
             case "lastModifiedTime" -> {
                 Instant time = ((FileTime) value).toInstant();

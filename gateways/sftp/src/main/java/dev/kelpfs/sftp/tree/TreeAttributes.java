@@ -24,13 +24,13 @@ record TreeAttributes(Entry entry) implements PosixFileAttributes {
     private static Set<PosixFilePermission> permissions(int mode) {
         Set<PosixFilePermission> permissions = EnumSet.noneOf(PosixFilePermission.class);
         for (PosixFilePermission each : BY_BIT) {
-            if ((mode >> HIGHEST_BIT - each.ordinal() & 1) != 0) permissions.add(each);
+            if ((mode >> (HIGHEST_BIT - each.ordinal()) & 1) != 0) permissions.add(each);
         }
         return permissions;
     }
 
     static int bits(Set<PosixFilePermission> permissions) {
-        return permissions.stream().mapToInt(each -> 1 << HIGHEST_BIT - each.ordinal()).sum();
+        return permissions.stream().mapToInt(each -> 1 << (HIGHEST_BIT - each.ordinal())).sum();
     }
 
     private FuseAttributes stored() {

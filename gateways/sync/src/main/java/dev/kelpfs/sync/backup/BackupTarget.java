@@ -45,8 +45,8 @@ final class BackupTarget implements ChangeTarget {
     @Override
     public boolean isOutage(IOException failure) {
         return sink.isOutage(failure)
-                || failure instanceof FilerException filer
-                        && (filer.reason() == Reason.UNREACHABLE || filer.reason() == Reason.OUTCOME_UNKNOWN);
+                || (failure instanceof FilerException filer
+                        && (filer.reason() == Reason.UNREACHABLE || filer.reason() == Reason.OUTCOME_UNKNOWN));
     }
 
     @Override
@@ -70,7 +70,7 @@ final class BackupTarget implements ChangeTarget {
             Optional<Entry> latest = versions.latest(object);
             Located located = new Located(object, latest.orElse(Entry.getDefaultInstance()));
             Optional<String> path = path(located);
-            if (path.isEmpty() || isFirstCopy && latest.isPresent() && sink.has(path.get(), latest.get())) return;
+            if (path.isEmpty() || (isFirstCopy && latest.isPresent() && sink.has(path.get(), latest.get()))) return;
             if (latest.isPresent()) put(located);
             else if (appliesDeletions && !paths.areDated()) sink.delete(path.get(), false);
         }

@@ -112,7 +112,7 @@ public final class LocalSink implements Sink {
 
     /** @param own bits that the user of this process needs for the next changes, and for a restore */
     private static int permissions(Entry entry, int own) {
-        return entry.getAttributes().getFileMode() & 0777 | own;
+        return (entry.getAttributes().getFileMode() & 0777) | own;
     }
 
     @Override

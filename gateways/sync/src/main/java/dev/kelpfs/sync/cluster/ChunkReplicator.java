@@ -124,7 +124,7 @@ final class ChunkReplicator implements AutoCloseable {
         if (chunk.getSize() < 0 || chunk.getSize() > MAX_BYTES) {
             throw new IOException("chunk " + id + " is said to have " + Long.toUnsignedString(chunk.getSize()) + " bytes");
         }
-        int kib = (int) Math.min(MEMORY_KIB, (2 * chunk.getSize() >> 10) + 1);
+        int kib = (int) Math.min(MEMORY_KIB, ((2 * chunk.getSize()) >> 10) + 1);
         slots.acquire();
         memory.acquire(kib);
         try {

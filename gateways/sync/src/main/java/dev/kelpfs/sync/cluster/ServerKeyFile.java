@@ -82,7 +82,7 @@ final class ServerKeyFile {
 
     private boolean has(byte[] key) throws IOException {
         Optional<Entry> current = target.find(PATH);
-        return current.isPresent() && MessageDigest.isEqual(text(target, current.get()), key)
+        return (current.isPresent() && MessageDigest.isEqual(text(target, current.get()), key))
                 || target.find(FORMER + "/" + name(key)).isPresent();
     }
 

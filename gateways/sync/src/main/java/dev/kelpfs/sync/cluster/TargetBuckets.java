@@ -60,7 +60,7 @@ final class TargetBuckets {
         String path = direction.targetPath(wanted.path());
         Optional<String> bucket = direction.target().bucketOf(path);
         boolean hasVersions = wanted.entry().getIsDirectory() && path.endsWith(VERSIONS);
-        if (bucket.isEmpty() || !hasVersions && isKnown(bucket.get())) return;
+        if (bucket.isEmpty() || (!hasVersions && isKnown(bucket.get()))) return;
         Optional<String> origin = direction.scope().bucketOf(wanted.path());
         Optional<Entry> here = origin.isPresent() ? source.find(origin.get()) : Optional.empty();
         Optional<Entry> there = target.find(bucket.get());

@@ -43,7 +43,7 @@ final class FailedPaths {
         if (known == null && byPath.size() >= MAX_PATHS) return false;
         boolean isWaiting = reason.equals(WAITING);
         // Failures do not count as waits: the target may have been away for hours, with the other changes still to come.
-        int attempts = known == null || isWaiting && !known.isWaiting() ? 1 : known.item.getAttempts() + 1;
+        int attempts = known == null || (isWaiting && !known.isWaiting()) ? 1 : known.item.getAttempts() + 1;
         if (isWaiting && attempts > MAX_WAITS) {
             resolve(path);
             return true;

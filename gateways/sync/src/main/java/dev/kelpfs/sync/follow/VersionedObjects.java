@@ -53,7 +53,7 @@ public record VersionedObjects(FilerClient filer, String buckets) {
         if (object.endsWith("/")) return Optional.empty();
         Optional<Entry> plain = filer.find(object).filter(entry -> !entry.getIsDirectory());
         Optional<Entry> folder = filer.find(object + SUFFIX);
-        if (folder.isEmpty() || text(folder.get(), NULL_IS_LATEST).equals("true") && plain.isPresent()) return plain;
+        if (folder.isEmpty() || (text(folder.get(), NULL_IS_LATEST).equals("true") && plain.isPresent())) return plain;
         String name = text(folder.get(), LATEST_FILE);
         Optional<Entry> named = name.isEmpty() ? Optional.empty() : filer.find(object + SUFFIX + "/" + name);
         return (named.isPresent() ? named : newest(object, plain)).filter(version -> !text(version, DELETE_MARKER).equals("true"));

@@ -114,7 +114,7 @@ public final class BucketUpdate implements AutoCloseable {
 
     private void compare(String path, Entry file, boolean replaces, Predicate<Entry> isWanted) {
         boolean isThere = objects.containsKey(path);
-        if ((!isThere || replaces && !EntryContent.isRemoteOnly(file)) && isWanted.test(file)) uploads.add(path);
+        if ((!isThere || (replaces && !EntryContent.isRemoteOnly(file))) && isWanted.test(file)) uploads.add(path);
     }
 
     /** The paths of the files to upload. */

@@ -49,8 +49,8 @@ final class WriteBackTarget implements ChangeTarget {
     @Override
     public boolean isOutage(IOException failure) {
         return RemoteStorages.isOutage(failure)
-                || failure instanceof FilerException filerFailure
-                        && (filerFailure.reason() == Reason.UNREACHABLE || filerFailure.reason() == Reason.OUTCOME_UNKNOWN);
+                || (failure instanceof FilerException filerFailure
+                        && (filerFailure.reason() == Reason.UNREACHABLE || filerFailure.reason() == Reason.OUTCOME_UNKNOWN));
     }
 
     @Override

@@ -114,7 +114,7 @@ public final class Verification {
     private void alone(Kind kind, FilerClient filer, String directory, Entry entry) throws IOException {
         if (kind == Kind.ONLY_IN_B && isOneWay) return;
         String path = child(directory, entry);
-        if (path.equals(SYSTEM) || !entry.getIsDirectory() && isRecent(entry)) return;
+        if (path.equals(SYSTEM) || (!entry.getIsDirectory() && isRecent(entry))) return;
         Optional<Entry> there = Optional.of(entry);
         found(kind == Kind.MISSING
                 ? new Difference(kind, path, there, Optional.empty()) : new Difference(kind, path, Optional.empty(), there));

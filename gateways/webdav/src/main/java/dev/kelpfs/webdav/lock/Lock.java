@@ -21,7 +21,7 @@ public record Lock(String token, EntryPath path, boolean isShared, boolean isDee
 
     /** Whether a change of this path needs the lock. */
     public boolean covers(EntryPath other) {
-        return other.equals(path) || isDeep && other.isBelow(path);
+        return other.equals(path) || (isDeep && other.isBelow(path));
     }
 
     boolean isAtOrBelow(EntryPath other) {

@@ -13,7 +13,7 @@ record LockDocument(boolean isShared, String owner) {
         DavElement root = DavElement.parse(document);
         boolean isShared = hasScope(root, "shared");
         boolean isWrite = root.child("locktype").flatMap(type -> type.child("write")).isPresent();
-        if (!root.name().isDav("lockinfo") || !isWrite || !isShared && !hasScope(root, "exclusive")) {
+        if (!root.name().isDav("lockinfo") || !isWrite || (!isShared && !hasScope(root, "exclusive"))) {
             throw new HttpException(400, "the body of LOCK is a DAV:lockinfo for an exclusive or shared write lock");
         }
         String owner = root.child("owner").map(DavElement::content).orElse("");

@@ -40,7 +40,7 @@ public record Locks(List<Lock> all, long nowSeconds) {
 
     /** Whether a new lock of this kind is impossible because of another one. */
     boolean isTaken(EntryPath path, boolean isDeep, boolean isShared) {
-        return all.stream().filter(lock -> lock.covers(path) || isDeep && lock.isAtOrBelow(path))
+        return all.stream().filter(lock -> lock.covers(path) || (isDeep && lock.isAtOrBelow(path)))
                 .anyMatch(lock -> !lock.isShared() || !isShared);
     }
 

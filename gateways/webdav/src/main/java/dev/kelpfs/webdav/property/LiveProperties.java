@@ -85,6 +85,6 @@ public final class LiveProperties {
 
     /** Whether clients cannot set or remove it. */
     static boolean isProtected(XmlName name) {
-        return name.equals(WINDOWS_TIME) || name.equals(SYNC_TIME) || NAMES.contains(name) && !name.isDav("displayname");
+        return name.equals(WINDOWS_TIME) || name.equals(SYNC_TIME) || (NAMES.contains(name) && !name.isDav("displayname"));
     }
 }

@@ -156,7 +156,7 @@ public final class FailoverHarness {
         double[] sorted = millis.stream().mapToDouble(Long::doubleValue).sorted().toArray();
         double median = Medians.of(millis, Long::doubleValue);
         double most = sorted[sorted.length - 1];
-        String limit = medianLimit == mostLimit ? text(mostLimit) : text(medianLimit) + ", most " + text(mostLimit);
+        String limit = medianLimit == mostLimit ? text((double) mostLimit) : text((double) medianLimit) + ", most " + text((double) mostLimit);
         String remark = failures > 0 ? failures + " FAILED" : median > medianLimit || most > mostLimit ? "MISSED" : "";
         table.row(what, Integer.toString(millis.size()), text(sorted[0]), text(median), text(most), limit, remark);
     }

@@ -99,7 +99,7 @@ public final class NginxHarness {
     private void run(int round, String name, Workload workload, LoadGenerator load, Duration time)
             throws IOException, InterruptedException {
         Sample sample = new Sample(load.run(workload, options.connections(), time), 0);
-        if (round > 0) samples.computeIfAbsent(name, unused -> new ArrayList<>()).add(sample);
+        if (round > 0) samples.computeIfAbsent(name, _ -> new ArrayList<>()).add(sample);
     }
 
     /** Writes new names, 256 in each directory; neighbouring names are in different directories. */

@@ -61,12 +61,12 @@ final class S3Figures {
     }
 
     void add(Load kind, Sample sample) {
-        samples.computeIfAbsent(kind, unused -> new ArrayList<>()).add(sample);
+        samples.computeIfAbsent(kind, _ -> new ArrayList<>()).add(sample);
     }
 
     /** @param rate in MiB a second */
     void add(Transfer kind, double rate) {
-        rates.computeIfAbsent(kind, unused -> new ArrayList<>()).add(rate);
+        rates.computeIfAbsent(kind, _ -> new ArrayList<>()).add(rate);
     }
 
     void addListing(Duration time) {

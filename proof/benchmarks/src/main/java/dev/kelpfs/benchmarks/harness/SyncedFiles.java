@@ -105,7 +105,7 @@ final class SyncedFiles {
         private final Thread reader;
 
         Arrivals(String directory) throws IOException {
-            changes = filer.follow(SubscribeMetadataRequest.newBuilder().setClientName("bench").setClientId(1 + directory.hashCode() >>> 1)
+            changes = filer.follow(SubscribeMetadataRequest.newBuilder().setClientName("bench").setClientId((1 + directory.hashCode()) >>> 1)
                     .setPathPrefix(directory + "/").setSinceNs(filer.latestChangeNanos()).build());
             reader = Thread.ofVirtual().start(this::read);
         }

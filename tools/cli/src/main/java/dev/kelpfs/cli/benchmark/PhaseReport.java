@@ -37,8 +37,8 @@ record PhaseReport(
         line(text, "Completed requests:     %d", completed);
         line(text, "Failed requests:        %d", failed);
         line(text, "Total transferred:      %d bytes", bytes);
-        line(text, "Requests per second:    %.2f [#/sec]", rate(completed));
-        line(text, "Transfer rate:          %.2f [Kbytes/sec]", rate(bytes) / KIB);
+        line(text, "Requests per second:    %.2f [#/sec]", rate((double) completed));
+        line(text, "Transfer rate:          %.2f [Kbytes/sec]", rate((double) bytes) / KIB);
         line(text, "");
         line(text, "Connection Times (ms)");
         line(text, "              min      avg        max      std");
@@ -62,8 +62,8 @@ record PhaseReport(
             json.put("completed", completed);
             json.put("failed", failed);
             json.put("bytes", bytes);
-            json.put("requestsPerSecond", rate(completed));
-            json.put("bytesPerSecond", rate(bytes));
+            json.put("requestsPerSecond", rate((double) completed));
+            json.put("bytesPerSecond", rate((double) bytes));
             json.raw("milliseconds", JsonObject.of(millis -> {
                 millis.put("min", latencies.min());
                 millis.put("average", latencies.average());

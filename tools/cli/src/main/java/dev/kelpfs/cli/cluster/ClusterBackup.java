@@ -120,8 +120,8 @@ final class ClusterBackup {
                 Map<Long, List<ServerAddress>> holders = ClusterVolumes.holders(topology);
                 Map<Long, Coded> coded = ClusterVolumes.coded(topology);
                 open.removeIf(id -> {
-                    boolean isSaved = holders.containsKey(id) && savePlain(id, holders.get(id), shown)
-                            || coded.containsKey(id) && saveCoded(id, coded.get(id));
+                    boolean isSaved = (holders.containsKey(id) && savePlain(id, holders.get(id), shown))
+                            || (coded.containsKey(id) && saveCoded(id, coded.get(id)));
                     if (isSaved) shown.add(1, 0);
                     return isSaved;
                 });

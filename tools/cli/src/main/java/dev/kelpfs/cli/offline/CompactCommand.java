@@ -161,7 +161,7 @@ public final class CompactCommand implements Command {
                     ? reason + "; weed fix makes the index anew, -dropUnreadable goes on without what cannot be read"
                     : reason;
             case CompactResult.NoSpace(var detail) -> detail;
-            case CompactResult.Unreadable(_, var detail) -> detail + ". Nothing is changed; restore the volume from another copy, or "
+            case CompactResult.Unreadable(var _, var detail) -> detail + ". Nothing is changed; restore the volume from another copy, or "
                     + "give -dropUnreadable to go on without such records";
             case CompactResult.AlreadyRunning _, CompactResult.Cancelled _, CompactResult.Unmounted _ ->
                 "the work was ended by another process; nothing is changed";
@@ -174,7 +174,7 @@ public final class CompactCommand implements Command {
             case CommitResult.NothingCompacted(var detail) -> detail;
             case CommitResult.Refused(var reason) -> reason;
             case CommitResult.Outpaced(var detail) -> detail;
-            case CommitResult.Unreadable(_, var detail) -> detail;
+            case CommitResult.Unreadable(var _, var detail) -> detail;
             case CommitResult.NoSpace(var detail) -> detail;
             case CommitResult.StillRunning _ -> "another process is working on them";
         };

@@ -53,7 +53,7 @@ final class ExportRun {
             scan.walk(record -> {
                 steps++;
                 if (isArchive) progress.counted(steps);
-                if (record.isLive() || choice.deleted() && !record.isEmpty()) take(record, sink, isArchive);
+                if (record.isLive() || (choice.deleted() && !record.isEmpty())) take(record, sink, isArchive);
                 return taken < choice.limit();
             });
         }

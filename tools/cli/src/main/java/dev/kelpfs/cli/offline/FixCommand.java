@@ -142,8 +142,8 @@ public final class FixCommand implements Command {
             for (Path dat : dats) {
                 VolumeName name = nameOf(dat);
                 boolean selected = !givenDirectory
-                        || (collection.isDefault() || collection.equals(name.collection()))
-                                && (volume.isEmpty() || volume.get().equals(name.id()));
+                        || ((collection.isDefault() || collection.equals(name.collection()))
+                                && (volume.isEmpty() || volume.get().equals(name.id())));
                 if (selected) add(chosen, invocation, dat, name);
             }
             if (count(chosen) == before) throw new IOException("no volume to fix in " + path + ": there is no .dat file that fits");

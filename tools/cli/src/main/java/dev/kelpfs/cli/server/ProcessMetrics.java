@@ -37,11 +37,11 @@ final class ProcessMetrics {
         gauge(registry, "process_resident_memory_bytes", "memory of the machine in use", ProcessMetrics::residentMemory);
         gauge(registry, "process_open_fds", "open files and connections", ProcessMetrics::openFiles);
         gauge(registry, "jvm_memory_used_bytes", "memory that the JVM has in use", out -> {
-            out.call(ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed(), "heap");
-            out.call(ManagementFactory.getMemoryMXBean().getNonHeapMemoryUsage().getUsed(), "nonheap");
+            out.call((double) ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed(), "heap");
+            out.call((double) ManagementFactory.getMemoryMXBean().getNonHeapMemoryUsage().getUsed(), "nonheap");
         }, "area");
         gauge(registry, "kelp_http_buffer_bytes", "direct memory of requests and responses",
-                out -> out.call(http.bufferBytes()));
+                out -> out.call((double) http.bufferBytes()));
     }
 
     private static void gauge(
@@ -60,7 +60,7 @@ final class ProcessMetrics {
 
     private static void openFiles(GaugeWithCallback.Callback out) {
         try (Stream<Path> files = Files.list(SELF.resolve("fd"))) {
-            out.call(files.count());
+            out.call((double) files.count());
         } catch (IOException noSuchSystem) {
             LOG.debug("metrics of open files are not available on this system", noSuchSystem);
         }

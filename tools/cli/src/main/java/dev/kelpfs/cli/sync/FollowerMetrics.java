@@ -23,7 +23,7 @@ public final class FollowerMetrics {
     public static void register(PrometheusRegistry registry, Supplier<List<FollowerStatus>> followers) {
         FollowerMetrics metrics = new FollowerMetrics(registry, followers);
         CounterWithCallback.builder().name("kelp_sync_applied_total").help("changes applied at the target").labelNames("source", "target")
-                .callback(out -> followers.get().forEach(each -> out.call(each.applied(), each.source(), each.target())))
+                .callback(out -> followers.get().forEach(each -> out.call((double) each.applied(), each.source(), each.target())))
                 .register(registry);
         metrics.gauge("kelp_sync_pending", "changes that were read and are not applied yet", FollowerStatus::pending);
         metrics.gauge("kelp_sync_failed_paths", "paths whose last change failed and is tried again", FollowerStatus::failed);
@@ -33,7 +33,7 @@ public final class FollowerMetrics {
         GaugeWithCallback.builder().name("SeaweedFS_filerSync_sync_offset").help("time up to which changes are applied, in nanoseconds")
                 .labelNames("sourceFiler", "targetFiler", "clientName", "path")
                 .callback(out -> followers.get().forEach(each ->
-                        out.call(each.offsetNanos(), each.source(), each.target(), each.clientName(), each.directory())))
+                        out.call((double) each.offsetNanos(), each.source(), each.target(), each.clientName(), each.directory())))
                 .register(registry);
     }
 

@@ -152,7 +152,7 @@ public final class ObjectPages {
         String type = type(object);
         if (PICTURES.contains(type)) return Html.of("<p><img class=\"content\" src=\"{}&amp;inline=on\" alt=\"The picture\"></p>",
                 download);
-        if (!type.startsWith("text/") && !type.equals("application/json") || object.contentLength() == 0) return Html.NONE;
+        if ((!type.startsWith("text/") && !type.equals("application/json")) || object.contentLength() == 0) return Html.NONE;
         byte[] start = storage.ask(s3 -> s3.getObjectAsBytes(wanted -> {
             wanted.bucket(visit.parameter("bucket")).key(visit.parameter("key")).range("bytes=0-" + (MOST_SHOWN - 1))
                     .overrideConfiguration(UserStorage.as(visit.session()));

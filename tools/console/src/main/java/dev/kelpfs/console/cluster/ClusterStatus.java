@@ -39,7 +39,7 @@ public record ClusterStatus(ClusterTopology topology, Health health, String lead
         Map<Integer, List<Long>> lacking = new TreeMap<>();
         copies.forEach((id, rows) -> {
             int missing = rows.getFirst().copies() - rows.size();
-            if (missing > 0) lacking.computeIfAbsent(missing, unused -> new ArrayList<>()).add(id);
+            if (missing > 0) lacking.computeIfAbsent(missing, _ -> new ArrayList<>()).add(id);
         });
         return lacking;
     }

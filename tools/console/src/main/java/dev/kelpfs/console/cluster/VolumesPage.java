@@ -77,7 +77,7 @@ public final class VolumesPage {
         Map<Long, List<Copy>> volumes = new TreeMap<>();
         for (NodeView node : cluster.view().topology().nodes().toList()) {
             node.disks().forEach(disk -> disk.volumes().forEach(row ->
-                    volumes.computeIfAbsent(row.id(), unused -> new ArrayList<>()).add(new Copy(node.id(), row))));
+                    volumes.computeIfAbsent(row.id(), _ -> new ArrayList<>()).add(new Copy(node.id(), row))));
         }
         List<Map.Entry<Long, List<Copy>>> found = volumes.entrySet().stream().filter(volume -> state.test.test(volume.getValue())
                 && volume.getValue().getFirst().row.collection().contains(bucket)
@@ -120,7 +120,7 @@ public final class VolumesPage {
         Map<Long, List<Shards>> volumes = new TreeMap<>();
         for (NodeView node : cluster.view().topology().nodes().toList()) {
             node.disks().forEach(disk -> disk.ecVolumes().forEach(row ->
-                    volumes.computeIfAbsent(row.id(), unused -> new ArrayList<>()).add(new Shards(node.id(), row))));
+                    volumes.computeIfAbsent(row.id(), _ -> new ArrayList<>()).add(new Shards(node.id(), row))));
         }
         List<List<Shards>> found = volumes.values().stream().filter(all -> all.getFirst().row.collection().contains(bucket)
                 && all.stream().anyMatch(each -> each.server.contains(server))).toList();

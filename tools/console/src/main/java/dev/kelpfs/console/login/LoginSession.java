@@ -76,6 +76,6 @@ public record LoginSession(ConsoleSession stored, AccessKey key, Identity identi
         if (identity.account().isSeparate()) return false;
         PolicyRequest request = new PolicyRequest(List.of(identity.principal().arn()), right.action, CLUSTER, name -> List.of());
         Decision decision = identity.decide(request);
-        return decision == Decision.ALLOW || decision == Decision.NONE && identity.isAdministrator();
+        return decision == Decision.ALLOW || (decision == Decision.NONE && identity.isAdministrator());
     }
 }

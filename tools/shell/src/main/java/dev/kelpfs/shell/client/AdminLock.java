@@ -89,7 +89,7 @@ public final class AdminLock implements AutoCloseable {
 
     /** True if the lock was acquired and then lost, not released. */
     public synchronized boolean isLost() {
-        return lost || lease != null && !isHeld();
+        return lost || (lease != null && !isHeld());
     }
 
     /** Why a command stops that has lost the lock, and what to do. */

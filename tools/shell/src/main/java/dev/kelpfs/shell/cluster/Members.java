@@ -78,7 +78,7 @@ public final class Members {
             // A master can have several names: if one of two entries is a loopback address, equal ports mean the same
             // master.
             boolean known = found.stream().anyMatch(other -> other.isSameServer(address)
-                    || other.httpPort() == address.httpPort() && (isLocal(other) || isLocal(address)));
+                    || (other.httpPort() == address.httpPort() && (isLocal(other) || isLocal(address))));
             if (!known) found.add(address);
         } catch (IllegalArgumentException unreadable) {
             // An address that cannot be parsed cannot be called either.

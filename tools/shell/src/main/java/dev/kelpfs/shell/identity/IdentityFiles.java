@@ -119,7 +119,7 @@ final class IdentityFiles {
     private static String checked(String name) throws CommandException {
         // In an account of its own, a name begins with the number of that account.
         String own = AccountName.of(name).name();
-        if (own.equals(AccountName.ROOT) || own.matches("[A-Za-z0-9_+=,.@-]{1,128}") && !own.startsWith(".")) return name;
+        if (own.equals(AccountName.ROOT) || (own.matches("[A-Za-z0-9_+=,.@-]{1,128}") && !own.startsWith("."))) return name;
         throw new CommandException("a name has 1 to 128 letters, digits or characters of _+=,.@- and no dot at its beginning, got \""
                 + name + "\"");
     }

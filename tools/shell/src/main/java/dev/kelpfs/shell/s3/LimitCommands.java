@@ -194,7 +194,7 @@ public final class LimitCommands {
         if (!type.equals("Count") && !type.equals("MB")) throw new CommandException("-type must be Count or MB, got " + type);
         boolean deletes = run.flags().isOn("delete");
         if (deletes && actions.isEmpty()) return S3CircuitBreakerOptions.getDefaultInstance();
-        if (actions.isEmpty() || !deletes && actions.size() != values.size()) {
+        if (actions.isEmpty() || (!deletes && actions.size() != values.size())) {
             throw new CommandException("give -actions, and as many -values");
         }
         S3CircuitBreakerOptions.Builder changed = old.toBuilder().setEnabled(!deletes || old.getEnabled());

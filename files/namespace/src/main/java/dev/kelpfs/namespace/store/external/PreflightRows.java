@@ -82,6 +82,6 @@ record PreflightRows(List<RowChange> rows, List<RowChange> before, EntryReader e
 
     private static boolean isUsual(int letter) {
         return USUAL_SIGNS.indexOf(letter) >= 0
-                || Character.isUnicodeIdentifierPart(letter) && !Character.isIdentifierIgnorable(letter);
+                || (Character.isUnicodeIdentifierPart(letter) && !Character.isIdentifierIgnorable(letter));
     }
 }
