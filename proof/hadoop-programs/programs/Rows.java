@@ -55,11 +55,11 @@ public class Rows {
             int next = 0;
             for (Result row : found) {
                 if (!Arrays.equals(row.getRow(), key(next))) throw new AssertionError("row " + next + " is missing");
-                if (!Arrays.equals(row.getValue(FAMILY, FAMILY), value(next))) throw new AssertionError("row " + next + " is damaged");
+                if (!Arrays.equals(row.getValue(FAMILY, FAMILY), value(next))) throw new AssertionError("row " + next + " is corrupt");
                 next++;
             }
             if (next != rows) throw new AssertionError("row " + next + " of " + rows + " is missing");
-            if (!table.exists(new Get(key(0)))) throw new AssertionError("the first row cannot be found by its key");
+            if (!table.exists(new Get(key(0)))) throw new AssertionError("lookup of the first row by key failed");
         }
     }
 

@@ -42,16 +42,16 @@ public class S3a {
         try (FSDataOutputStream out = files.create(new Path("/dir/file"))) {
             out.write(content);
         }
-        require(files.getFileStatus(new Path("/dir/file")).getLen() == content.length, "the length of the file");
+        require(files.getFileStatus(new Path("/dir/file")).getLen() == content.length, "correct file length");
         try (FSDataInputStream in = files.open(new Path("/dir/file"))) {
             in.seek(content.length - 5);
             byte[] end = new byte[5];
             in.readFully(end);
-            require(new String(end, StandardCharsets.US_ASCII).equals("hello"), "the end of the file");
+            require(new String(end, StandardCharsets.US_ASCII).equals("hello"), "correct content at the end of the file");
         }
         require(files.rename(new Path("/dir"), new Path("/moved")), "the folder is renamed");
         FileStatus[] listed = files.listStatus(new Path("/moved"));
-        require(listed.length == 2, "a file and an empty folder are in the renamed folder");
+        require(listed.length == 2, "the renamed folder contains a file and an empty folder");
         require(files.delete(new Path("/moved"), true) && !files.exists(new Path("/moved")), "the folder is deleted");
     }
 
@@ -68,18 +68,18 @@ public class S3a {
         TaskAttemptContext context = new TaskAttemptContextImpl(settings, attempt);
         TextOutputFormat<Text, Text> format = new TextOutputFormat<>();
         OutputCommitter committer = format.getOutputCommitter(context);
-        require(committer.toString().contains("Magic"), "the magic committer is at work, not " + committer);
+        require(committer.toString().contains("Magic"), "the magic committer is in use, got " + committer);
         committer.setupJob(context);
         committer.setupTask(context);
         RecordWriter<Text, Text> writer = format.getRecordWriter(context);
         for (int line = 0; line < 100_000; line++) writer.write(new Text("key" + line), new Text("value"));
         writer.close(context);
-        require(!files.exists(new Path(out, "part-r-00000")), "nothing is there before the commit");
+        require(!files.exists(new Path(out, "part-r-00000")), "no output is visible before the commit");
         require(committer.needsTaskCommit(context), "the task has output");
         committer.commitTask(context);
         committer.commitJob(context);
-        require(files.getFileStatus(new Path(out, "part-r-00000")).getLen() > 1_000_000, "the output of the job");
-        require(files.exists(new Path(out, "_SUCCESS")), "the mark of success");
+        require(files.getFileStatus(new Path(out, "part-r-00000")).getLen() > 1_000_000, "the job output exists");
+        require(files.exists(new Path(out, "_SUCCESS")), "the _SUCCESS marker exists");
     }
 
     private static void require(boolean holds, String what) {

@@ -49,7 +49,7 @@ final class SharedNetty {
             case 15 -> 3;
             case 3, 4, 9, 10, 11, 12, 17, 18 -> 4;
             case 5, 6 -> 8;
-            default -> throw new IOException("unknown constant " + tag + " in a class");
+            default -> throw new IOException("unknown constant pool tag " + tag);
         };
     }
 }

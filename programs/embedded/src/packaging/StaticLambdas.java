@@ -178,7 +178,7 @@ final class StaticLambdas {
                 case INTERFACE_VIRTUAL -> code.invokeinterface(owner, handle.methodName(), looked);
                 case SPECIAL -> code.invokespecial(owner, handle.methodName(), looked, false);
                 case INTERFACE_SPECIAL -> code.invokespecial(owner, handle.methodName(), looked, true);
-                default -> throw new IllegalStateException("no lambda: " + handle);
+                default -> throw new IllegalStateException("unsupported lambda method handle: " + handle);
             }
             code.return_(TypeKind.from(target.returnType()));
         });

@@ -138,7 +138,7 @@ final class ProgramJar {
             }
             int end = file.limit() - DIRECTORY_END_BYTES;
             while (end >= 0 && file.getInt(end) != DIRECTORY_END) end--;
-            if (end < 0) throw new IOException(jar + " is no jar");
+            if (end < 0) throw new IOException(jar + " is not a jar file");
             int count = Short.toUnsignedInt(file.getShort(end + 10));
             if (count == MOST_ENTRIES) throw new IOException(jar + " has too many entries");
             Map<Integer, JarEntry> byPlace = new TreeMap<>();
@@ -167,7 +167,7 @@ final class ProgramJar {
                 while (length < bytes && !inflater.finished()) length += inflater.inflate(content, length, bytes - length);
                 return content;
             } catch (DataFormatException damaged) {
-                throw new IOException(name + " is damaged", damaged);
+                throw new IOException(name + " is corrupt", damaged);
             }
         }
     }
@@ -211,7 +211,7 @@ final class ProgramJar {
             write(common);
             write(path);
             write(packed);
-            if (++count >= JarEntry.MOST_ENTRIES) throw new IOException("a jar has room for 65,534 entries");
+            if (++count >= JarEntry.MOST_ENTRIES) throw new IOException("a jar can hold at most 65,534 entries");
         }
 
         private void write(byte[] bytes) throws IOException {

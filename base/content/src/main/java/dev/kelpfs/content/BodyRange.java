@@ -8,7 +8,7 @@ package dev.kelpfs.content;
  */
 public record BodyRange(long start, long length) {
     public BodyRange {
-        if (start < 0 || length < 1) throw new IllegalArgumentException("no range: " + length + " bytes from " + start);
+        if (start < 0 || length < 1) throw new IllegalArgumentException("invalid range: length " + length + ", start " + start);
     }
 
     /** Value of {@code Content-Range} for a body of {@code total} bytes. */

@@ -35,6 +35,6 @@ public final class BooleanParameter {
         if (text.isEmpty()) return Optional.empty();
         if (isTrue(text)) return Optional.of(true);
         if (isFalse(text)) return Optional.of(false);
-        throw new HttpException(400, name + " is true or false, got \"" + text + "\"; nothing was changed");
+        throw new HttpException(400, name + " must be true or false, got \"" + text + "\"; nothing was changed");
     }
 }

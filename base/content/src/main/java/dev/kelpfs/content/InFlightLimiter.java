@@ -125,10 +125,9 @@ public final class InFlightLimiter {
             if (!waits) onWait.run();
             waits = true;
             if (left <= 0) {
-                throw new HttpException(TOO_MANY_REQUESTS, "too many requests are under way: " + of(inFlight, limitRequests) + " with "
-                        + of(inFlightBytes, limitBytes) + " bytes; try again later");
+                throw new HttpException(TOO_MANY_REQUESTS, "too many requests in flight: " + of(inFlight, limitRequests) + " requests, " + of(inFlightBytes, limitBytes) + " bytes; try again later");
             }
-            if (abandoned.getAsBoolean()) throw new HttpException(CLIENT_LEFT, "the client left while its request waited");
+            if (abandoned.getAsBoolean()) throw new HttpException(CLIENT_LEFT, "client disconnected while its request was queued");
             long slice = Math.min(left, CHECK_NANOS);
             left -= slice - decreased.awaitNanos(slice);
         }

@@ -24,7 +24,7 @@ class InFlightLimiterTest {
         try (ExecutorService client = Executors.newSingleThreadExecutor()) {
             Future<?> waiting = client.submit(() -> {
                 limiter.acquire(1, left::get);
-                return "let through";
+                return "admitted";
             });
             assertThat(held.await(60, TimeUnit.SECONDS)).isTrue();
             left.set(true);

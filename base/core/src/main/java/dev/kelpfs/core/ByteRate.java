@@ -63,7 +63,7 @@ public final class ByteRate {
             take(bytes);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while waiting for the next bytes");
+            throw new InterruptedIOException("interrupted while waiting for the rate limiter");
         }
     }
 }

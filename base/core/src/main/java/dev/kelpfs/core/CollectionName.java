@@ -18,18 +18,16 @@ public record CollectionName(String text) implements Comparable<CollectionName> 
     public CollectionName {
         // Short names need no encoding: one char is at most 3 bytes of UTF-8.
         if (text.length() > MAX_BYTES / 3 && (text.length() > MAX_BYTES || text.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES)) {
-            throw new IllegalArgumentException("collection names have at most " + MAX_BYTES + " bytes, got \""
-                    + text.substring(0, SHOWN_CHARS).replaceAll("\\p{Cntrl}", "?") + "...\" of " + text.length() + " characters");
+            throw new IllegalArgumentException("collection name exceeds " + MAX_BYTES + " bytes: \"" + text.substring(0, SHOWN_CHARS).replaceAll("\\p{Cntrl}", "?") + "...\" (" + text.length() + " characters)");
         }
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (c == '/' || c == '\\' || c < ' ' || c == 0x7f) {
-                throw new IllegalArgumentException("collection names have no slash, backslash or control character, got \""
-                        + text.replaceAll("\\p{Cntrl}", "?") + "\"");
+                throw new IllegalArgumentException("collection name must not contain a slash, backslash or control character, got \"" + text.replaceAll("\\p{Cntrl}", "?") + "\"");
             }
         }
         if (text.equals(".") || text.equals("..")) {
-            throw new IllegalArgumentException("\"" + text + "\" is no collection name");
+            throw new IllegalArgumentException("\"" + text + "\" is not a valid collection name");
         }
     }
 

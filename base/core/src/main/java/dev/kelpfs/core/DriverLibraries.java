@@ -15,7 +15,7 @@ import java.util.function.Predicate;
  */
 public final class DriverLibraries {
     /** What to do when a library is missing, for people. */
-    public static final String REMEDY = "unpack Kelp's archive of drivers over this installation";
+    public static final String REMEDY = "extract the Kelp drivers archive over this installation";
 
     private static final String DIRECTORY = "drivers";
 
@@ -43,9 +43,9 @@ public final class DriverLibraries {
                 if (fits.test(provider)) return provider;
             }
         } catch (ServiceConfigurationError | LinkageError broken) {
-            throw new IOException("the jars in " + loader().getName() + " cannot be used for " + what + ": " + broken, broken);
+            throw new IOException("cannot load the jars in " + loader().getName() + " for " + what + ": " + broken, broken);
         }
-        throw new IOException("no jar in " + loader().getName() + " is for " + what + "; " + REMEDY);
+        throw new IOException("no driver jar for " + what + " found in " + loader().getName() + "; " + REMEDY);
     }
 
     private static ClassLoader open() {
@@ -64,7 +64,7 @@ public final class DriverLibraries {
         try {
             return jar.toURI().toURL();
         } catch (MalformedURLException impossible) {
-            throw new IllegalStateException(jar + " has no URL", impossible);
+            throw new IllegalStateException("cannot convert " + jar + " to a URL", impossible);
         }
     }
 }

@@ -22,7 +22,7 @@ public record FileId(VolumeId volume, NeedleKey key, Cookie cookie) {
     public static FileId parse(String text) {
         int comma = text.indexOf(',');
         if (comma <= 0) {
-            throw new IllegalArgumentException("a file id looks like 3,01637037d6, got \"" + text + "\"");
+            throw new IllegalArgumentException("invalid file id \"" + text + "\"; expected a form such as 3,01637037d6");
         }
         return of(VolumeId.parse(text.substring(0, comma)), text.substring(comma + 1));
     }
@@ -34,11 +34,11 @@ public record FileId(VolumeId volume, NeedleKey key, Cookie cookie) {
      * @throws IllegalArgumentException if the text is not of that form
      */
     public static FileId of(VolumeId volume, String keyCookie) {
-        if (keyCookie.length() <= COOKIE_DIGITS) throw badKey(keyCookie, "it needs more than 8 characters");
+        if (keyCookie.length() <= COOKIE_DIGITS) throw badKey(keyCookie, "must be longer than 8 characters");
         int underscore = keyCookie.lastIndexOf('_');
         String digits = underscore > 0 ? keyCookie.substring(0, underscore) : keyCookie;
         if (digits.length() <= COOKIE_DIGITS || digits.length() > MAX_DIGITS) {
-            throw badKey(keyCookie, "it needs 9 to 24 hex digits");
+            throw badKey(keyCookie, "must be 9 to 24 hex digits");
         }
         int split = digits.length() - COOKIE_DIGITS;
         NeedleKey key = new NeedleKey(hex(digits, 0, split, keyCookie));
@@ -66,7 +66,7 @@ public record FileId(VolumeId volume, NeedleKey key, Cookie cookie) {
         long value = 0;
         for (int i = from; i < to; i++) {
             int digit = hexDigit(text.charAt(i));
-            if (digit < 0) throw badKey(whole, "'" + text.charAt(i) + "' is no hex digit");
+            if (digit < 0) throw badKey(whole, "'" + text.charAt(i) + "' is not a hex digit");
             value = value << 4 | digit;
         }
         return value;
@@ -82,12 +82,12 @@ public record FileId(VolumeId volume, NeedleKey key, Cookie cookie) {
     private static long delta(String text, int from) {
         for (int i = from; i < text.length(); i++) {
             char c = text.charAt(i);
-            if (c < '0' || c > '9') throw badKey(text, "what follows the underscore must be a decimal number");
+            if (c < '0' || c > '9') throw badKey(text, "the suffix after the underscore must be a decimal number");
         }
         int firstDigit = from;
         while (firstDigit < text.length() - 1 && text.charAt(firstDigit) == '0') firstDigit++;
         if (text.length() - firstDigit <= MAX_DELTA_DIGITS) return Long.parseLong(text, firstDigit, text.length(), 10);
-        throw badKey(text, "what follows the underscore must be below " + MAX_COUNT + ", the most ids that a master gives at once");
+        throw badKey(text, "the suffix after the underscore must be less than " + MAX_COUNT + ", the maximum number of ids per assign request");
     }
 
     private static IllegalArgumentException badKey(String text, String reason) {

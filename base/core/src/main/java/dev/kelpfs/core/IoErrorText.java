@@ -19,10 +19,10 @@ public final class IoErrorText {
         Throwable known = failed instanceof UncheckedIOException ? Objects.requireNonNull(failed.getCause()) : failed;
         String message = known.getMessage() == null ? known.toString() : known.getMessage();
         if (!(known instanceof FileSystemException file) || file.getReason() != null) return message;
-        if (file instanceof NoSuchFileException) return message + ": there is no such file or directory";
+        if (file instanceof NoSuchFileException) return message + ": no such file or directory";
         if (file instanceof AccessDeniedException) return message + ": permission denied";
-        if (file instanceof FileAlreadyExistsException) return message + ": it is there already";
-        if (file instanceof DirectoryNotEmptyException) return message + ": the directory is not empty";
-        return file instanceof NotDirectoryException ? message + ": it is no directory" : message;
+        if (file instanceof FileAlreadyExistsException) return message + ": file exists";
+        if (file instanceof DirectoryNotEmptyException) return message + ": directory not empty";
+        return file instanceof NotDirectoryException ? message + ": not a directory" : message;
     }
 }

@@ -28,7 +28,7 @@ public final class Md5 {
         try {
             return MessageDigest.getInstance("MD5");
         } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("every Java platform has MD5", missing);
+            throw new IllegalStateException("MD5 is unavailable, although every Java platform must provide it", missing);
         }
     }
 }

@@ -15,7 +15,7 @@ public record NeedleKey(long bits) implements Comparable<NeedleKey> {
         long sum = bits + delta;
         if (Long.compareUnsigned(sum, bits) < 0) {
             throw new IllegalArgumentException(
-                    "key " + Long.toUnsignedString(bits) + " + " + Long.toUnsignedString(delta) + " does not fit 64 bits");
+                    "key " + Long.toUnsignedString(bits) + " + " + Long.toUnsignedString(delta) + " overflows 64 bits");
         }
         return new NeedleKey(sum);
     }

@@ -106,10 +106,10 @@ public final class PeriodicTask implements AutoCloseable {
             action.run();
             isFailing = false;
         } catch (IOException failed) {
-            if (mustTell()) LOG.error("{} failed, and is tried again: {}", what, failed.getMessage());
+            if (mustTell()) LOG.error("{} failed, will retry: {}", what, failed.getMessage());
         } catch (RuntimeException | Error bug) {
             // An error, such as a stack that one odd directory has filled, must not end the task for good either.
-            if (mustTell()) LOG.error("{} failed, and is tried again", what, bug);
+            if (mustTell()) LOG.error("{} failed, will retry", what, bug);
         }
     }
 
@@ -137,7 +137,7 @@ public final class PeriodicTask implements AutoCloseable {
         stop();
         try {
             thread.join(STOP_LIMIT.toMillis());
-            if (thread.isAlive()) LOG.warn("{} does not stop", what);
+            if (thread.isAlive()) LOG.warn("{} did not stop in time", what);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }

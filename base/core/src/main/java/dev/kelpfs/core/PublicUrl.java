@@ -36,7 +36,7 @@ public final class PublicUrl {
         boolean isClean = address.chars().allMatch(c -> c > ' ' && c < 0x7f && c != '?' && c != '#' && c != '"' && c != '<' && c != '>');
         if (isWeb && isClean && start < address.length() && address.charAt(start) != '/') return;
         throw new IllegalArgumentException(
-                "publicUrl is host:port or a URL such as https://cdn.example.org/v2, without a query, got \"" + address + "\"");
+                "publicUrl must be host:port or a URL without a query, such as https://cdn.example.org/v2," + " got \"" + address + "\"");
     }
 
     private static boolean hasScheme(String address) {

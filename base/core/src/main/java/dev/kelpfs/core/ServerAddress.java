@@ -23,7 +23,7 @@ public record ServerAddress(String host, int httpPort, int grpcPort) {
 
     public ServerAddress {
         if (host.startsWith("[") && host.endsWith("]")) host = host.substring(1, host.length() - 1);
-        if (host.isEmpty()) throw new IllegalArgumentException("a server address needs a host");
+        if (host.isEmpty()) throw new IllegalArgumentException("server address has no host");
         checkPort(httpPort, "port");
         checkPort(grpcPort, "gRPC port");
     }
@@ -42,11 +42,11 @@ public record ServerAddress(String host, int httpPort, int grpcPort) {
     public static ServerAddress parse(String text) {
         int colon = text.lastIndexOf(':');
         if (colon <= 0 || colon == text.length() - 1) {
-            throw new IllegalArgumentException("a server address looks like host:port, got \"" + text + "\"");
+            throw new IllegalArgumentException("server address must be host:port, got \"" + text + "\"");
         }
         String host = text.substring(0, colon);
         if (host.indexOf(':') >= 0 && !(host.startsWith("[") && host.endsWith("]"))) {
-            throw new IllegalArgumentException("an IPv6 address needs brackets, as in [::1]:8080, got \"" + text + "\"");
+            throw new IllegalArgumentException("IPv6 address must be in brackets, as in [::1]:8080, got \"" + text + "\"");
         }
         String ports = text.substring(colon + 1);
         int dot = ports.lastIndexOf('.');
@@ -123,11 +123,11 @@ public record ServerAddress(String host, int httpPort, int grpcPort) {
         try {
             return Integer.parseInt(digits);
         } catch (NumberFormatException notANumber) {
-            throw new IllegalArgumentException("\"" + digits + "\" is no port in the address \"" + whole + "\"", notANumber);
+            throw new IllegalArgumentException("invalid port \"" + digits + "\" in address \"" + whole + "\"", notANumber);
         }
     }
 
     private static void checkPort(int port, String what) {
-        if (port < 1 || port > MAX_PORT) throw new IllegalArgumentException(what + " must be 1 to 65535, got " + port);
+        if (port < 1 || port > MAX_PORT) throw new IllegalArgumentException(what + " must be between 1 and 65535, got " + port);
     }
 }

@@ -19,8 +19,7 @@ public record ShardRatio(int data, int parity) {
 
     public ShardRatio {
         if (!isPossible(data, parity)) {
-            throw new IllegalArgumentException("data and parity shards must be positive and at most " + MAX_SHARDS
-                    + " together, got " + data + " and " + parity);
+            throw new IllegalArgumentException("data and parity shard counts must be positive and total at most " + MAX_SHARDS + ", got " + data + " and " + parity);
         }
     }
 
@@ -41,8 +40,7 @@ public record ShardRatio(int data, int parity) {
             ShardRatio ratio = new ShardRatio(Integer.parseInt(numbers.group(1)), Integer.parseInt(numbers.group(2)));
             if (ratio.total() <= DEFAULT.total()) return ratio;
         }
-        throw new IllegalArgumentException("a ratio is the numbers of data and parity shards, as 10+4, together at most " + DEFAULT.total()
-                + ", got \"" + text + "\"");
+        throw new IllegalArgumentException("ratio must be data+parity shard counts totaling at most " + DEFAULT.total() + ", such as 10+4, got \"" + text + "\"");
     }
 
     /** Number of all shards. */

@@ -41,7 +41,7 @@ public record Ttl(int count, Unit unit) {
     }
 
     public Ttl {
-        if (count < 0 || count > MAX_COUNT) throw new IllegalArgumentException("ttl count must be 0 to 255, got " + count);
+        if (count < 0 || count > MAX_COUNT) throw new IllegalArgumentException("ttl count must be between 0 and 255, got " + count);
         if (count == 0 || unit == Unit.NONE) {
             count = 0;
             unit = Unit.NONE;
@@ -67,7 +67,7 @@ public record Ttl(int count, Unit unit) {
             count = Long.parseLong(digits);
         } catch (NumberFormatException notANumber) {
             throw new IllegalArgumentException(
-                    "ttl must be a number and one of m h d w M y (3m, 7d), got \"" + text + "\"", notANumber);
+                    "ttl must be a number followed by one of m h d w M y (3m, 7d), got \"" + text + "\"", notANumber);
         }
         Unit unit = bare ? Unit.MINUTE : unitOf(last, text);
         if (count < 0) throw new IllegalArgumentException("ttl must not be negative, got \"" + text + "\"");

@@ -21,7 +21,7 @@ public record VolumeId(int bits) implements Comparable<VolumeId> {
         try {
             return new VolumeId((int) Long.parseUnsignedLong(text));
         } catch (NumberFormatException tooLong) {
-            throw new IllegalArgumentException("volume id does not fit 64 bits: " + text, tooLong);
+            throw new IllegalArgumentException("volume id does not fit in 64 bits: " + text, tooLong);
         }
     }
 

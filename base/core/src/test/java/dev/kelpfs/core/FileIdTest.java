@@ -56,7 +56,7 @@ class FileIdTest {
 
     @Test
     void aRefusalSaysWhatWasExpectedAndWhatCame() {
-        assertThatThrownBy(() -> FileId.parse("hello")).hasMessage("a file id looks like 3,01637037d6, got \"hello\"");
-        assertThatThrownBy(() -> FileId.parse("3,01637037z6")).hasMessageContaining("'z' is no hex digit");
+        assertThatThrownBy(() -> FileId.parse("hello")).hasMessage("invalid file id \"hello\"; expected a form such as 3,01637037d6");
+        assertThatThrownBy(() -> FileId.parse("3,01637037z6")).hasMessageContaining("'z' is not a hex digit");
     }
 }

@@ -22,7 +22,7 @@ class NamesTest {
             int most = CollectionName.MAX_BYTES / letter.getBytes(StandardCharsets.UTF_8).length;
             assertThat(new CollectionName(letter.repeat(most)).text()).hasSize(most);
             assertThatThrownBy(() -> new CollectionName(letter.repeat(most + 1)))
-                    .hasMessageContaining("at most " + CollectionName.MAX_BYTES + " bytes").hasMessageContaining(letter.repeat(40) + "...");
+                    .hasMessageContaining("exceeds " + CollectionName.MAX_BYTES + " bytes").hasMessageContaining(letter.repeat(40) + "...");
         }
         assertThatThrownBy(() -> new CollectionName("x".repeat(1 << 20))).message().hasSizeLessThan(200);
     }

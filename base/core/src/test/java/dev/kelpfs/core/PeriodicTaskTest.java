@@ -94,7 +94,7 @@ class PeriodicTaskTest {
         running.await();
         task.close();
         assertThat(cleaned).hasValue(1);
-        assertThat(begun).as("no turn comes after the end").isEmpty();
+        assertThat(begun).as("no run after close").isEmpty();
     }
 
     @Test

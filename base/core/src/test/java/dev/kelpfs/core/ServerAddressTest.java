@@ -51,9 +51,7 @@ class ServerAddressTest {
 
     @Test
     void addressesWithinATextCanBeHidden() {
-        assertThat(ServerAddress.hideIn("assign refused by master m1.example:9333.19333: replication 100 needs 2 data centers, 1 is known"
-                + " (in maintenance: [::1]:8080, 10.0.0.7:8081)"))
-                .isEqualTo("assign refused by master (address): replication 100 needs 2 data centers, 1 is known"
-                        + " (in maintenance: (address), (address))");
+        assertThat(ServerAddress.hideIn("assign rejected by master m1.example:9333.19333: replication 100 needs 2 data centers, 1 is known" + " (in maintenance: [::1]:8080, 10.0.0.7:8081)"))
+                .isEqualTo("assign rejected by master (address): replication 100 needs 2 data centers, 1 is known (in" + " maintenance: (address), (address))");
     }
 }

@@ -8,6 +8,6 @@ public final class DeviceErrorException extends IOException {
     private static final long serialVersionUID = 1L;
 
     public DeviceErrorException(Path path, String operation) {
-        super(operation + " " + path + ": input/output error of the device; check the disk and the kernel log");
+        super(operation + " " + path + ": input/output error on the device; check the disk and the kernel log");
     }
 }

@@ -8,6 +8,6 @@ public final class DiskFullException extends IOException {
     private static final long serialVersionUID = 1L;
 
     public DiskFullException(Path path) {
-        super("no space left on the disk of " + path + "; free some, or move volumes elsewhere");
+        super("no space left on the disk holding " + path + "; free up space or move volumes elsewhere");
     }
 }

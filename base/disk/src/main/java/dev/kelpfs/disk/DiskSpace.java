@@ -9,7 +9,7 @@ package dev.kelpfs.disk;
 public record DiskSpace(long totalBytes, long freeBytes) {
     public DiskSpace {
         if (totalBytes < 0 || freeBytes < 0) {
-            throw new IllegalArgumentException("negative space " + totalBytes + ", " + freeBytes);
+            throw new IllegalArgumentException("negative disk space: total " + totalBytes + ", free " + freeBytes);
         }
     }
 

@@ -189,7 +189,7 @@ public abstract class DiskContract extends DiskFileContract {
 
     @Test
     void aLockHasOneHolder() throws IOException {
-        store("lock", "a text of somebody long gone, longer than the next one");
+        store("lock", "left by an earlier holder and longer than the next one");
         try (DiskLock held = disk.lock(root.resolve("lock"), "process 17")) {
             for (int i = 0; i < 2; i++) { // a refused attempt does not release the lock
                 assertThatThrownBy(() -> disk.lock(root.resolve("./lock"), "second"))

@@ -337,7 +337,7 @@ public abstract class DiskFileContract {
     protected static byte[] all(DiskFile file) throws IOException {
         ByteBuffer all = ByteBuffer.allocate((int) file.size());
         while (all.hasRemaining()) {
-            if (file.read(all, all.position()) < 0) throw new AssertionError("the file ends before its size");
+            if (file.read(all, all.position()) < 0) throw new AssertionError("unexpected end of file before the reported size");
         }
         return all.array();
     }

@@ -100,7 +100,7 @@ public final class CommandLine {
 
     private String readOptions(String file) throws WrongFlagException {
         try {
-            return files.read(LocalPath.of(file)).orElseThrow(() -> WrongFlagException.noOptionsFile(file, "there is no such file"));
+            return files.read(LocalPath.of(file)).orElseThrow(() -> WrongFlagException.noOptionsFile(file, "no such file"));
         } catch (IOException unreadable) {
             throw WrongFlagException.noOptionsFile(file, String.valueOf(unreadable.getMessage()));
         }

@@ -14,7 +14,7 @@ public record Flag(String name, FlagType type, String defaultText, String help, 
         try {
             type.check(defaultText);
         } catch (BadValueException wrong) {
-            throw new IllegalArgumentException("default \"" + defaultText + "\" of -" + name + " is no " + type, wrong);
+            throw new IllegalArgumentException("default \"" + defaultText + "\" for -" + name + " is not a valid " + type, wrong);
         }
     }
 

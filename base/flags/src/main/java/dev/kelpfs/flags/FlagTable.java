@@ -41,7 +41,7 @@ public final class FlagTable {
 
     private static FlagTable withPrefix(Collection<Flag> flags, String prefix) {
         List<Flag> all = new ArrayList<>(flags);
-        all.add(Flag.text(OPTIONS, "", "file with flag values, one name=value a line"));
+        all.add(Flag.text(OPTIONS, "", "file of flag values, one name=value per line"));
         return table(all, prefix);
     }
 

@@ -44,9 +44,9 @@ public final class FlagUsage {
         }
         switch (flag.support()) {
             case FeatureStatus.Works _ -> { }
-            case FeatureStatus.Later _ -> text.append(" [not built yet]");
+            case FeatureStatus.Later _ -> text.append(" [not supported yet]");
             case FeatureStatus.Unneeded _ -> text.append(" [no effect]");
-            case FeatureStatus.Refused _ -> text.append(" [not built yet, refused]");
+            case FeatureStatus.Refused _ -> text.append(" [not supported yet, rejected]");
         }
         text.append('\n');
     }

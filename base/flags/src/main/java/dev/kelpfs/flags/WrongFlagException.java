@@ -42,7 +42,7 @@ final class WrongFlagException extends Exception {
         return new WrongFlagException(
                 "invalid value " + QuotedText.of(text) + " for environment variable " + flag.name() + ": " + bad.getMessage(),
                 expected(flag),
-                "the value comes from the environment variable " + variable + "; unset it, or give -" + flag.name());
+                "the value comes from the environment variable " + variable + "; unset it, or pass -" + flag.name());
     }
 
     static WrongFlagException badOption(Flag flag, String text, BadValueException bad) {
@@ -57,12 +57,12 @@ final class WrongFlagException extends Exception {
 
     private static String expected(Flag flag) {
         return "-" + flag.name() + switch (flag.type()) {
-            case TEXT -> " takes any text";
-            case SWITCH -> " takes true or false, with = in between, or nothing for true";
+            case TEXT -> " takes a string";
+            case SWITCH -> " takes =true or =false; on its own it means true";
             case INTEGER -> " takes an integer, as in -" + flag.name() + "=10";
-            case UNSIGNED -> " takes an integer of 0 or more, as in -" + flag.name() + "=10";
+            case UNSIGNED -> " takes a non-negative integer, as in -" + flag.name() + "=10";
             case DECIMAL -> " takes a number, as in -" + flag.name() + "=0.3";
-            case DURATION -> " takes a duration with its unit, as in -" + flag.name() + "=10s or 1h30m";
+            case DURATION -> " takes a duration with a unit, as in -" + flag.name() + "=10s or 1h30m";
         };
     }
 }

@@ -210,7 +210,7 @@ class CommandLineTest {
         assertThat(refusal(read(Map.of(), "port = 1", "-options=my.options")))
                 .isEqualTo("invalid value \"= 1\" for configuration variable port: parse error");
         assertThat(refusal(read(Map.of(), "", "-options=missing")))
-                .isEqualTo("cannot read the options file missing: there is no such file");
+                .isEqualTo("cannot read the options file missing: no such file");
         assertThat(accepted(read(Map.of(), "port=x", "-options=")).values().integer("port")).isEqualTo(8080);
     }
 
@@ -228,10 +228,6 @@ class CommandLineTest {
         assertThat(FlagUsage.of(FlagTable.of(List.of(
                         Flag.text("z", "a\"b", "last"), Flag.toggle("v", true, "one letter"), Flag.integer("n", 0, "none shown"),
                         Flag.duration("wait", "24h", "two\nlines").later("waiting")))))
-                .isEqualTo("  -n int\n    \tnone shown\n"
-                        + "  -options string\n    \tfile with flag values, one name=value a line\n"
-                        + "  -v\tone letter (default true)\n"
-                        + "  -wait duration\n    \ttwo\n    \tlines (default 24h0m0s) [not built yet]\n"
-                        + "  -z string\n    \tlast (default \"a\\\"b\")\n");
+                .isEqualTo("  -n int\n    \tnone shown\n  -options string\n    \tfile of flag values, one name=value" + " per line\n  -v\tone letter (default true)\n  -wait duration\n    \ttwo\n    \tlines" + " (default 24h0m0s) [not supported yet]\n  -z string\n    \tlast (default \"a\\\"b\")\n");
     }
 }

@@ -143,7 +143,7 @@ public final class BodyQueue implements BodyReader {
     private boolean await() throws IOException {
         while (true) {
             if (failure != null) throw failure.get();
-            if (closed) throw new IOException("the exchange is over; its body can no longer be read");
+            if (closed) throw new IOException("cannot read the body: the exchange has ended");
             if (!pieces.isEmpty()) return true;
             if (complete) return false;
             if (!requested) {

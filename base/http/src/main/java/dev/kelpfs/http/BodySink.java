@@ -30,7 +30,7 @@ public interface BodySink {
      */
     default void write(FileBytes source) throws IOException, InterruptedException {
         source.release();
-        throw new IllegalStateException("this sink takes no files");
+        throw new IllegalStateException("this sink does not support file transfers");
     }
 
     /**

@@ -171,7 +171,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         HttpExchange exchange = current;
         current = null;
         if (exchange == null) return;
-        body.abort(new RequestBodyException(400, "the client closed the connection within its request"));
+        body.abort(new RequestBodyException(400, "the client closed the connection in the middle of the request"));
         if (!answered) observeEnd(exchange, 0);
         exchange.end();
         body.releaseTargets();
@@ -179,9 +179,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        if (cause instanceof IOException) LOG.debug("connection {} broke", ctx.channel(), cause);
-        else if (cause.getCause() instanceof SSLException refusal) LOG.info("{} is refused: {}", ctx.channel(), refusal.getMessage());
-        else LOG.warn("connection {} is closed after an unexpected failure", ctx.channel(), cause);
+        if (cause instanceof IOException) LOG.debug("connection {} failed", ctx.channel(), cause);
+        else if (cause.getCause() instanceof SSLException refusal) LOG.info("TLS connection {} rejected: {}", ctx.channel(), refusal.getMessage());
+        else LOG.warn("closing connection {} after an unexpected failure", ctx.channel(), cause);
         ctx.close();
     }
 
@@ -191,10 +191,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
         if (body.isComplete()) {
             handOver(exchange, then);
         } else if (!body.isUndecided()) {
-            throw new IllegalStateException("the body of this request has a taker already");
+            throw new IllegalStateException("the request body already has a consumer");
         } else if (body.announcedBytes() > maxBytes) {
-            exchange.fail(new HttpException(413, "the body has " + body.announcedBytes() + " bytes, at most " + maxBytes
-                    + " are taken here"));
+            exchange.fail(new HttpException(413, "request body of " + body.announcedBytes() + " bytes exceeds this endpoint's limit of " + maxBytes + " bytes"));
         } else {
             body.collect(maxBytes, then);
             sendContinue();
@@ -234,7 +233,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             writer.write(exchange, response);
         } catch (RuntimeException bug) {
             // A part of the answer may have been sent, so the connection must be closed.
-            LOG.error("the answer to {} {} could not be written", exchange.request().method(), exchange.request().rawPath(), bug);
+            LOG.error("failed to write the response to {} {}", exchange.request().method(), exchange.request().rawPath(), bug);
             exchange.drop(response);
             closeNow();
         }
@@ -299,9 +298,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
         switch (idleTimer.check(snapshot, nowNanos)) {
             case WAIT -> { }
             case CLOSE -> closeNow();
-            case HEAD_TOO_SLOW -> refuse(new HttpException(408, "the head of the request took too long"));
+            case HEAD_TOO_SLOW -> refuse(new HttpException(408, "timed out reading the request headers"));
             case BODY_TOO_SLOW -> {
-                abort(new RequestBodyException(408, "the body of the request came too slowly"));
+                abort(new RequestBodyException(408, "the request body arrived too slowly"));
                 afterDecoding();
             }
         }
@@ -338,7 +337,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         try {
             long max = serverContext.options().limits().maxBodyBytes();
             if (body.announcedBytes() > max) {
-                throw new HttpException(413, "the body has " + body.announcedBytes() + " bytes, at most " + max + " are taken");
+                throw new HttpException(413, "request body of " + body.announcedBytes() + " bytes exceeds the limit of " + max + " bytes");
             }
             CrossSiteRequests.check(exchange.request(), serverContext.options().changesFrom());
             serverContext.routes().find(exchange.request()).handle(exchange);
@@ -355,13 +354,13 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
         if (content.decoderResult().isFailure()) {
             content.release();
-            abort(new RequestBodyException(400, "the chunks of the body are malformed"));
+            abort(new RequestBodyException(400, "malformed chunked encoding in the request body"));
             return;
         }
         if (content.content().isReadable()) continueOwed = false;
         HttpLimits limits = serverContext.options().limits();
         switch (body.accept(content.content(), context.alloc(), limits.maxBodyBytes(), limits.drainBytes())) {
-            case TOO_LARGE -> abort(new RequestBodyException(413, "the body is larger than this server accepts"));
+            case TOO_LARGE -> abort(new RequestBodyException(413, "the request body exceeds this server's size limit"));
             case TOO_MUCH_DISCARDED -> closeAfterFlush();
             case YES -> {
                 if (content instanceof LastHttpContent && !body.isComplete()) endBody(exchange);
@@ -434,8 +433,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         } else if (current == null && !closing) {
             closeAfterFlush();
         } else if (current != null && body.wantsBytes()) {
-            abort(new RequestBodyException(400, "the body ended after " + body.receivedBytes() + " bytes"
-                    + (body.announcedBytes() < 0 ? "" : " of " + body.announcedBytes())));
+            abort(new RequestBodyException(400, "the request body was truncated after " + body.receivedBytes() + " bytes" + (body.announcedBytes() < 0 ? "" : " of " + body.announcedBytes())));
         }
     }
 
@@ -492,7 +490,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 if (current == exchange) task.run();
             });
         } catch (RejectedExecutionException stopped) {
-            LOG.debug("the event loop has stopped already", stopped);
+            LOG.debug("the event loop has already stopped", stopped);
         }
     }
 }

@@ -47,8 +47,7 @@ public final class CrossSiteRequests {
     private static void requireAdmitted(Request request, Predicate<String> admitted) {
         String origin = request.header(HttpHeaderNames.ORIGIN).orElse("");
         if (admitted.test(origin)) return;
-        String page = "a page of another site" + (origin.isEmpty() ? "" : " (" + origin + ")");
-        throw new HttpException(403, page + " must not change anything here; if it may, name its origin in cors.allowed_origins.values of"
-                + " security.toml; from a terminal, use curl");
+        String page = "cross-site request" + (origin.isEmpty() ? "" : " (" + origin + ")");
+        throw new HttpException(403, page + " is not allowed to make changes; to allow it, add its origin to cors.allowed_origins.values in" + " security.toml; from a terminal, use curl");
     }
 }

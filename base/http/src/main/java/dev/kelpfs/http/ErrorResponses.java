@@ -36,7 +36,7 @@ public interface ErrorResponses {
         return switch (failure) {
             case HttpException known -> known.reason();
             case RequestBodyException body -> String.valueOf(body.getMessage());
-            default -> "internal error; the server's log says more";
+            default -> "internal error; see the server log for details";
         };
     }
 

@@ -45,7 +45,7 @@ final class HeaderFields {
     }
 
     void add(CharSequence name, CharSequence value) {
-        if (!isName(name)) throw new IllegalArgumentException("\"" + name + "\" cannot be the name of a header");
+        if (!isName(name)) throw new IllegalArgumentException("invalid header name \"" + name + "\"");
         if (size == names.length) {
             names = Arrays.copyOf(names, size * 2);
             values = Arrays.copyOf(values, size * 2);

@@ -25,7 +25,7 @@ public final class HttpDates {
     /** @throws IllegalArgumentException for a year that has not four digits */
     public static String format(Instant time) {
         if (time.isBefore(FIRST) || !time.isBefore(END)) {
-            throw new IllegalArgumentException("an HTTP date has a year of 0 to 9999, got " + time);
+            throw new IllegalArgumentException("the year of an HTTP date must be between 0 and 9999, got " + time);
         }
         LocalDateTime utc = LocalDateTime.ofInstant(time, ZoneOffset.UTC);
         StringBuilder out = new StringBuilder(LAYOUT.length());

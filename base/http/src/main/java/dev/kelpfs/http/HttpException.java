@@ -18,7 +18,7 @@ public class HttpException extends RuntimeException implements Refusal {
         // No stack trace: this is an ordinary outcome, and an attacker must not make the server spend time on traces.
         super(message, null, false, false);
         if (status < FIRST_ERROR || status > LAST_ERROR) {
-            throw new IllegalArgumentException("an error status is 400 to 599, got " + status);
+            throw new IllegalArgumentException("error status must be between 400 and 599, got " + status);
         }
         this.status = status;
     }

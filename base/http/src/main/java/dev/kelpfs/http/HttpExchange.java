@@ -84,8 +84,8 @@ final class HttpExchange implements Exchange {
 
     @Override
     public void takeMessages(CharSequence protocol, MessageHandler handler) {
-        if (request.contentLength() != 0) throw new HttpException(400, "a request with a body cannot change the protocol");
-        if (!replied.compareAndSet(false, true)) throw new IllegalStateException("this request is answered already");
+        if (request.contentLength() != 0) throw new HttpException(400, "a request with a body cannot upgrade the protocol");
+        if (!replied.compareAndSet(false, true)) throw new IllegalStateException("response already sent");
         connection.switchTo(this, protocol, handler);
     }
 
@@ -93,7 +93,7 @@ final class HttpExchange implements Exchange {
     public void respond(Response response) {
         if (!replied.compareAndSet(false, true)) {
             response.release();
-            throw new IllegalStateException("this request is answered already: " + request.method() + " " + request.rawPath());
+            throw new IllegalStateException("response already sent: " + request.method() + " " + request.rawPath());
         }
         deliver(response);
     }
@@ -107,7 +107,7 @@ final class HttpExchange implements Exchange {
     void failUnlessResponded(Throwable failure) {
         if (replied.compareAndSet(false, true)) deliver(errorResponse(failure));
         else if (!(failure instanceof HttpException || failure instanceof RequestBodyException)) {
-            LOG.error("{} {}: the handler failed after its answer", request.method(), request.rawPath(), failure);
+            LOG.error("{} {}: handler failed after responding", request.method(), request.rawPath(), failure);
         }
     }
 
@@ -129,7 +129,7 @@ final class HttpExchange implements Exchange {
         try {
             response = connection.serverContext().options().errors().responseTo(request, failure);
         } catch (RuntimeException broken) {
-            LOG.error("{} {}: the error response could not be created", request.method(), request.rawPath(), broken);
+            LOG.error("{} {}: failed to create the error response", request.method(), request.rawPath(), broken);
             response = Response.error(FIRST_SERVER_ERROR, "internal error");
         }
         if (response.status() >= FIRST_SERVER_ERROR && !(failure instanceof HttpException)) {
@@ -189,7 +189,7 @@ final class HttpExchange implements Exchange {
         try {
             executor.execute(work);
         } catch (RejectedExecutionException busy) {
-            fail(new HttpException(503, "too many requests are waiting; try again in a moment"));
+            fail(new HttpException(503, "too many queued requests; try again shortly"));
         }
     }
 
@@ -202,7 +202,7 @@ final class HttpExchange implements Exchange {
             return;
         }
         if (response.responseBody() instanceof ResponseBody.Stream body && ResponseWriter.sendsBody(this, response)) {
-            if (!replied.compareAndSet(false, true)) throw new IllegalStateException("this request is answered already");
+            if (!replied.compareAndSet(false, true)) throw new IllegalStateException("response already sent");
             // This is a virtual thread, which may wait, so it writes the body itself.
             new StreamedResponse(connection, this, response, body).run();
         } else {

@@ -76,7 +76,7 @@ public final class HttpRuntime implements AutoCloseable {
     }
 
     static HttpRuntime start(int loopThreads, InstantSource clock, Ticker ticker, boolean epoll) {
-        if (loopThreads < 1) throw new IllegalArgumentException("at least one event loop is needed, got " + loopThreads);
+        if (loopThreads < 1) throw new IllegalArgumentException("at least one event loop is required, got " + loopThreads);
         IoHandlerFactory io = epoll ? RegisteredEpollChannel.factory() : NioIoHandler.newFactory();
         EventLoopGroup loops =
                 new MultiThreadIoEventLoopGroup(loopThreads, new DefaultThreadFactory("kelp-http", true), io);

@@ -188,8 +188,8 @@ public final class HttpServer implements AutoCloseable {
     private static IOException refused(InetSocketAddress address, Throwable cause) {
         String where = address.getHostString() + ":" + address.getPort();
         String advice = isAbsent(cause)
-                ? ": this machine has no such address; choose another -ip or -ip.bind"
-                : ": is another server running there? Choose another -port, or stop it";
+                ? ": this host has no such address; choose a different -ip or -ip.bind"
+                : ": another server may be using the port; stop it or choose a different -port";
         BindException named = new BindException("cannot listen for HTTP on " + where + advice + " (" + cause.getMessage() + ")");
         named.initCause(cause);
         return named;

@@ -30,7 +30,7 @@ public record HttpServerOptions(
     public HttpServerOptions {
         addresses = List.copyOf(addresses);
         additionalAddresses = List.copyOf(additionalAddresses);
-        if (addresses.isEmpty()) throw new IllegalArgumentException("a server needs an address to listen on");
+        if (addresses.isEmpty()) throw new IllegalArgumentException("at least one listen address is required");
     }
 
     /** Default limits and timeouts, errors in plain text, no observer. */

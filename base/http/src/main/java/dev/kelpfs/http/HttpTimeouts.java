@@ -58,7 +58,7 @@ public record HttpTimeouts(
 
     private static void positive(Duration time, String name) {
         if (time.isZero() || time.isNegative()) {
-            throw new IllegalArgumentException(name + " must be longer than nothing, got " + time);
+            throw new IllegalArgumentException(name + " must be positive, got " + time);
         }
     }
 }

@@ -35,7 +35,7 @@ final class KernelFileRegion extends AbstractReferenceCounted implements FileReg
 
     private long copy(WritableByteChannel target, long position) throws IOException {
         ByteBuffer window = ByteBuffer.allocate((int) Math.min(COPIED_BYTES, count() - position));
-        if (bytes.read(window, position) <= 0) throw new EOFException("the file ends " + (count() - position) + " bytes early");
+        if (bytes.read(window, position) <= 0) throw new EOFException("unexpected end of file: " + (count() - position) + " bytes missing");
         return target.write(window.flip());
     }
 

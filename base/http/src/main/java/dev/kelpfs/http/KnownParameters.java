@@ -33,8 +33,7 @@ public final class KnownParameters {
         for (Map.Entry<String, List<String>> given : query.values().entrySet()) {
             List<String> values = given.getValue();
             if (values.size() > 1 && names.contains(given.getKey()) && values.stream().distinct().count() > 1) {
-                return Optional.of("the parameter " + given.getKey() + " is given several times, as \"" + String.join("\" and \"", values)
-                        + "\"; give it once");
+                return Optional.of("parameter " + given.getKey() + " has conflicting values \"" + String.join("\" and \"", values) + "\"; specify it once");
             }
         }
         return fault(query.values().keySet());
@@ -45,7 +44,7 @@ public final class KnownParameters {
         for (String text : given) {
             if (names.contains(text)) continue;
             String name = nameByLetters.get(letters(text));
-            if (name != null) return Optional.of("the parameter " + text + " has no effect; write " + name);
+            if (name != null) return Optional.of("parameter " + text + " has no effect; use " + name);
         }
         return Optional.empty();
     }

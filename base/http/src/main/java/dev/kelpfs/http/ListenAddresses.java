@@ -25,7 +25,7 @@ public final class ListenAddresses {
             found = InetAddress.getAllByName(withoutBrackets);
         } catch (UnknownHostException unknown) {
             UnknownHostException named = new UnknownHostException(
-                    "cannot listen on \"" + withoutBrackets + "\": the name is not known on this machine; choose another -ip or -ip.bind");
+                    "cannot listen on \"" + withoutBrackets + "\": the host name does not resolve; choose a different -ip or -ip.bind");
             named.initCause(unknown);
             throw named;
         }

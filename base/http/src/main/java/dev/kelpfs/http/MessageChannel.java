@@ -61,7 +61,7 @@ public abstract class MessageChannel extends ByteToMessageDecoder {
             out.writeInt(0).writeInt(id);
             content.accept(out);
             int bytes = out.writerIndex() - start - LENGTH_BYTES;
-            if (bytes - ID_BYTES > MAX_BYTES) throw new IllegalArgumentException("a message of " + bytes + " bytes is too long");
+            if (bytes - ID_BYTES > MAX_BYTES) throw new IllegalArgumentException("message too long: " + bytes + " bytes");
             out.setInt(start, bytes);
             written = true;
         } finally {
@@ -97,7 +97,7 @@ public abstract class MessageChannel extends ByteToMessageDecoder {
         while (in.readableBytes() >= LENGTH_BYTES + ID_BYTES && ctx.channel().isActive()) {
             int bytes = in.getInt(in.readerIndex());
             if (bytes < ID_BYTES || bytes - ID_BYTES > MAX_BYTES) {
-                LOG.warn("{} sent a message of {} bytes, expected {} to {}; the connection is closed",
+                LOG.warn("{} sent a message of {} bytes, expected {} to {}; closing the connection",
                         ctx.channel().remoteAddress(), bytes, ID_BYTES, ID_BYTES + MAX_BYTES);
                 in.skipBytes(in.readableBytes());
                 ctx.close();
@@ -139,7 +139,7 @@ public abstract class MessageChannel extends ByteToMessageDecoder {
 
     @Override
     public final void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        if (!(cause instanceof IOException)) LOG.warn("{} is closed after an unexpected failure", ctx.channel(), cause);
+        if (!(cause instanceof IOException)) LOG.warn("closing {} after an unexpected failure", ctx.channel(), cause);
         ctx.close();
     }
 }

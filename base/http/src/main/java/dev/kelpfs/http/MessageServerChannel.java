@@ -131,7 +131,7 @@ final class MessageServerChannel extends MessageChannel {
             try {
                 channel().eventLoop().execute(work);
             } catch (RejectedExecutionException stopped) {
-                LOG.debug("the event loop has stopped already", stopped);
+                LOG.debug("the event loop has already stopped", stopped);
             }
         }
 

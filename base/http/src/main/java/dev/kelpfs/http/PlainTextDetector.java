@@ -11,7 +11,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
  */
 final class PlainTextDetector extends ChannelInboundHandlerAdapter {
     private static final int HANDSHAKE = 22;
-    private static final String REASON = "this port speaks HTTPS only\n";
+    private static final String REASON = "this port only accepts HTTPS\n";
 
     private boolean refused;
 

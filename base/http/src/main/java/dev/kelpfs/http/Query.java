@@ -80,12 +80,12 @@ public final class Query {
     }
 
     private static Optional<String> addPart(String part, Map<String, List<String>> values) {
-        if (part.indexOf(';') >= 0) return Optional.of("a semicolon in the query (\"" + part + "\"); write & or %3B");
+        if (part.indexOf(';') >= 0) return Optional.of("unescaped semicolon in the query (\"" + part + "\"); use & or %3B");
         int equals = part.indexOf('=');
         Optional<String> name = PercentCoding.decodeQueryPart(equals < 0 ? part : part.substring(0, equals));
         Optional<String> value = PercentCoding.decodeQueryPart(equals < 0 ? "" : part.substring(equals + 1));
         if (name.isEmpty() || value.isEmpty()) {
-            return Optional.of("a % without two hex digits in the query (\"" + part + "\")");
+            return Optional.of("invalid percent-escape in the query (\"" + part + "\")");
         }
         values.computeIfAbsent(name.get(), _ -> new ArrayList<>(1)).add(value.get());
         return Optional.empty();

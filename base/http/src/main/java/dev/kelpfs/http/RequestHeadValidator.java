@@ -25,7 +25,7 @@ final class RequestHeadValidator {
         HttpVersion version = head.protocolVersion();
         boolean current = HttpVersion.HTTP_1_1.equals(version);
         if (!current && !HttpVersion.HTTP_1_0.equals(version)) {
-            throw new HttpException(505, "HTTP/1.1 and HTTP/1.0 are spoken here, not " + version);
+            throw new HttpException(505, "unsupported HTTP version " + version + "; use HTTP/1.1 or HTTP/1.0");
         }
         if (headers.size() > maxHeaders) {
             throw new HttpException(431, "more than " + maxHeaders + " headers");
@@ -42,7 +42,7 @@ final class RequestHeadValidator {
             CharSequence coding = codings.next();
             if (!current) throw new HttpException(400, "Transfer-Encoding in an HTTP/1.0 request");
             if (codings.hasNext() || !HttpHeaderValues.CHUNKED.contentEqualsIgnoreCase(coding)) {
-                throw new HttpException(400, "the only known Transfer-Encoding is chunked");
+                throw new HttpException(400, "unsupported Transfer-Encoding; only chunked is supported");
             }
             return Request.UNKNOWN_LENGTH;
         }

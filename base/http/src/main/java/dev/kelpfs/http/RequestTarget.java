@@ -12,14 +12,14 @@ record RequestTarget(String rawPath, String path, String rawQuery) {
     static RequestTarget parse(String uri) {
         for (int i = 0; i < uri.length(); i++) {
             char c = uri.charAt(i);
-            if (c <= ' ' || c == 0x7f) throw new HttpException(400, "a control character in the request target");
+            if (c <= ' ' || c == 0x7f) throw new HttpException(400, "the request target contains a control character");
         }
         String target = uri.startsWith("/") ? uri : withoutHost(uri);
         int mark = target.indexOf('?');
         String rawPath = mark < 0 ? target : target.substring(0, mark);
         String rawQuery = mark < 0 ? "" : target.substring(mark + 1);
         String path = PercentCoding.decodePath(rawPath)
-                .orElseThrow(() -> new HttpException(400, "a % without two hex digits in the path"));
+                .orElseThrow(() -> new HttpException(400, "invalid percent-escape in the path"));
         return new RequestTarget(rawPath, path, rawQuery);
     }
 
@@ -31,7 +31,7 @@ record RequestTarget(String rawPath, String path, String rawQuery) {
         int host = scheme + SCHEME_END.length();
         int end = host;
         while (end < uri.length() && uri.charAt(end) != '/' && uri.charAt(end) != '?') end++;
-        if (end == host) throw new HttpException(400, "the request target names no host");
+        if (end == host) throw new HttpException(400, "the request target has no host");
         String rest = uri.substring(end);
         return rest.startsWith("/") ? rest : "/" + rest;
     }

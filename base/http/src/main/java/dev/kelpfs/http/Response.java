@@ -43,7 +43,7 @@ public final class Response {
     /** An answer without headers and body. */
     public static Response of(int status) {
         if (status < FIRST_STATUS || status > LAST_STATUS) {
-            throw new IllegalArgumentException("the status of an answer is 200 to 999, got " + status);
+            throw new IllegalArgumentException("response status must be between 200 and 999, got " + status);
         }
         return new Response(status);
     }
@@ -118,7 +118,7 @@ public final class Response {
 
     /** Sends exactly {@code lengthBytes} bytes that {@code writer} produces; fewer or more cut the connection. */
     public Response stream(long lengthBytes, BodyWriter writer) {
-        if (lengthBytes < 0) throw new IllegalArgumentException("a body's length must not be negative, got " + lengthBytes);
+        if (lengthBytes < 0) throw new IllegalArgumentException("body length must not be negative, got " + lengthBytes);
         return replaceBody(new ResponseBody.Stream(lengthBytes, writer));
     }
 
@@ -132,7 +132,7 @@ public final class Response {
      * Ignored for other methods.
      */
     public Response headLength(long lengthBytes) {
-        if (lengthBytes < 0) throw new IllegalArgumentException("a body's length must not be negative, got " + lengthBytes);
+        if (lengthBytes < 0) throw new IllegalArgumentException("body length must not be negative, got " + lengthBytes);
         headLength = lengthBytes;
         return this;
     }
@@ -208,6 +208,6 @@ public final class Response {
             case 17 -> HttpHeaderNames.TRANSFER_ENCODING.contentEqualsIgnoreCase(name);
             default -> false;
         };
-        if (reserved) throw new IllegalArgumentException("the server writes " + name + " itself");
+        if (reserved) throw new IllegalArgumentException("header " + name + " is reserved for the server");
     }
 }

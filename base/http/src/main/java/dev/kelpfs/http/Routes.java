@@ -93,7 +93,7 @@ public final class Routes implements EventLoopHandler {
         }
         EventLoopHandler handler = fallback.handler(method);
         if (handler != null) return handler;
-        if (pathKnown) throw new HttpException(405, "method " + method + " is not allowed here");
+        if (pathKnown) throw new HttpException(405, "method " + method + " is not allowed for this path");
         throw new HttpException(404, "404 page not found");
     }
 
@@ -119,12 +119,12 @@ public final class Routes implements EventLoopHandler {
 
         void put(HttpMethod method, EventLoopHandler handler) {
             if (byMethod.putIfAbsent(method, handler) != null) {
-                throw new IllegalArgumentException("two handlers for one path and the method " + method);
+                throw new IllegalArgumentException("duplicate handler for the same path and method " + method);
             }
         }
 
         void putAny(EventLoopHandler handler) {
-            if (any != null) throw new IllegalArgumentException("two handlers for one path and any method");
+            if (any != null) throw new IllegalArgumentException("duplicate any-method handler for the same path");
             any = handler;
         }
     }
@@ -197,7 +197,7 @@ public final class Routes implements EventLoopHandler {
         }
 
         private static Route route(Map<String, Route> routes, String path) {
-            if (!path.startsWith("/")) throw new IllegalArgumentException("a path starts with /, got \"" + path + "\"");
+            if (!path.startsWith("/")) throw new IllegalArgumentException("path must start with /, got \"" + path + "\"");
             return routes.computeIfAbsent(path, _ -> new Route());
         }
     }

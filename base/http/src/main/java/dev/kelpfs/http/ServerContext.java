@@ -85,7 +85,7 @@ final class ServerContext {
 
     EventLoopState loopState(EventLoop loop) {
         EventLoopState state = loops.get(loop);
-        if (state == null) throw new IllegalStateException("a connection on an event loop of another runtime");
+        if (state == null) throw new IllegalStateException("the connection's event loop belongs to a different runtime");
         return state;
     }
 

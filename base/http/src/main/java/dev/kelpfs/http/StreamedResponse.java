@@ -57,7 +57,7 @@ final class StreamedResponse implements BodySink, Runnable {
         try {
             body.writer().writeTo(this);
             if (body.length() >= 0 && writtenBytes < body.length()) {
-                throw new IOException("the body was announced with " + body.length() + " bytes and ended after " + writtenBytes);
+                throw new IOException("the response body declared " + body.length() + " bytes but ended after " + writtenBytes);
             }
             begin();
             onLoop(() -> connection.writer().endStream(this));
@@ -169,7 +169,7 @@ final class StreamedResponse implements BodySink, Runnable {
         boolean handedOver = false;
         try {
             if (body.length() >= 0 && writtenBytes + bytes > body.length()) {
-                throw new IOException("the body was announced with " + body.length() + " bytes and is longer");
+                throw new IOException("the response body exceeds its declared length of " + body.length() + " bytes");
             }
             begin();
             awaitWritable(weight);
@@ -204,8 +204,7 @@ final class StreamedResponse implements BodySink, Runnable {
             return;
         }
         if (!(failure instanceof ClientGoneException)) {
-            LOG.warn("{} {}: the response is incomplete, because the handler"
-                    + " failed", exchange.request().method(), exchange.request().rawPath(), failure);
+            LOG.warn("{} {}: response truncated because the handler failed", exchange.request().method(), exchange.request().rawPath(), failure);
         }
         try {
             connection.loop().execute(() -> {
@@ -213,7 +212,7 @@ final class StreamedResponse implements BodySink, Runnable {
                 exchange.releaseCollected();
             });
         } catch (RejectedExecutionException stopped) {
-            LOG.debug("the event loop has stopped already", stopped);
+            LOG.debug("the event loop has already stopped", stopped);
         }
     }
 

@@ -26,7 +26,7 @@ public final class TlsLayer {
     /** For connections that come in. Clients must present a certificate if the options check them. */
     static TlsLayer ofServer(Tls tls) {
         X509ExtendedKeyManager identity = tls.identity()
-                .orElseThrow(() -> new IllegalArgumentException("a server needs a certificate to speak TLS"));
+                .orElseThrow(() -> new IllegalArgumentException("a TLS server requires a certificate"));
         SslContextBuilder builder = SslContextBuilder.forServer(identity);
         tls.trust().ifPresent(trust -> builder.trustManager(trust).clientAuth(ClientAuth.REQUIRE));
         return new TlsLayer(built(builder, tls));
@@ -48,7 +48,7 @@ public final class TlsLayer {
         try {
             return builder.build();
         } catch (SSLException missing) {
-            throw new IllegalStateException("this Java runtime cannot speak TLS as asked for: " + missing.getMessage(), missing);
+            throw new IllegalStateException("this Java runtime does not support the configured TLS settings: " + missing.getMessage(), missing);
         }
     }
 

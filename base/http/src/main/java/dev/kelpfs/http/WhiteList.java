@@ -83,6 +83,6 @@ public final class WhiteList {
 
     private static IllegalArgumentException unreadable(String entry, @Nullable Throwable cause) {
         return new IllegalArgumentException(
-                "the white list takes addresses (10.0.0.7) and networks (10.0.0.0/8), got \"" + entry + "\"", cause);
+                "white list entries must be addresses (10.0.0.7) or networks (10.0.0.0/8), got \"" + entry + "\"", cause);
     }
 }

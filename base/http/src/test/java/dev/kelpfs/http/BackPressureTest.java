@@ -51,11 +51,11 @@ class BackPressureTest {
                 assertThat(stopped).isLessThan(SYSTEM_BUFFERS);
                 // Continues only as far as the reader does.
                 client.readFully(8 << 20);
-                Await.until("the writer goes on", LIMIT, () -> accepted.get() >= 8 << 20);
+                Await.until("the writer resumes", LIMIT, () -> accepted.get() >= 8 << 20);
                 assertThat(awaitStandstill(accepted)).isLessThan((8 << 20) + SYSTEM_BUFFERS);
                 client.reset();
             }
-            assertThat(ended.await(60, TimeUnit.SECONDS)).as("the writer learns that its client is gone").isTrue();
+            assertThat(ended.await(60, TimeUnit.SECONDS)).as("the writer detects the disconnect").isTrue();
             assertThat(accepted.get()).isLessThan(BODY);
         }
     }
@@ -240,7 +240,7 @@ class BackPressureTest {
     private static long awaitStandstill(AtomicLong counter) throws InterruptedException {
         long[] last = {-1};
         int[] equal = {0};
-        Await.until("the counter stands still", LIMIT, () -> {
+        Await.until("the counter stops changing", LIMIT, () -> {
             long now = counter.get();
             equal[0] = now == last[0] && now > 0 ? equal[0] + 1 : 0;
             last[0] = now;

@@ -27,13 +27,13 @@ class BodyQueueTest {
     void whoWasToldToStopIsToldToGoOnWhateverComesBetween() throws Exception {
         assertThat(offer(100)).isFalse();
         read(40);
-        assertThat(offer(10)).as("still stopped").isFalse();
+        assertThat(offer(10)).as("still paused").isFalse();
         read(10);
         assertThat(room).hasValue(0);
         read(10);
         assertThat(room).hasValue(1);
         assertThat(offer(10)).isTrue();
         read(60);
-        assertThat(room).as("nobody was stopped").hasValue(1);
+        assertThat(room).as("the sender was not paused").hasValue(1);
     }
 }

@@ -74,7 +74,7 @@ class ExchangeTest {
                     try {
                         x.respond(Response.text(200, "twice"));
                     } catch (IllegalStateException refused) {
-                        SEEN.add("refused");
+                        SEEN.add("rejected");
                     }
                 })
                 .any("/unread", x -> x.respond(Response.text(200, "did not look")))
@@ -141,7 +141,7 @@ class ExchangeTest {
     void announcedTooMuchIsRefusedAtOnce() throws Exception {
         RawClient.RawResponse answer = server.ask("POST /echo HTTP/1.1\r\nHost: x\r\nContent-Length: 100001\r\n\r\n");
         assertThat(answer.status()).isEqualTo(413);
-        assertThat(answer.text()).startsWith("{\"error\":\"the body has 100001 bytes");
+        assertThat(answer.text()).startsWith("{\"error\":\"request body of 100001 bytes");
     }
 
     @Test
@@ -252,7 +252,7 @@ class ExchangeTest {
             assertThat(client.respond().text()).isEqualTo("once");
             assertThat(client.respond().text()).isEqualTo("hello");
         }
-        assertThat(SEEN).contains("refused");
+        assertThat(SEEN).contains("rejected");
     }
 
     @Test
@@ -314,7 +314,7 @@ class ExchangeTest {
         assertThat(answer.header("Injected")).isEmpty();
         assertThatThrownBy(() -> Response.of(200).header("A\r\nB", "c")).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> Response.of(200).header("", "c")).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> Response.of(200).header("content-length", "5")).hasMessageContaining("server writes");
+        assertThatThrownBy(() -> Response.of(200).header("content-length", "5")).hasMessageContaining("reserved for the server");
     }
 
     @Test

@@ -76,9 +76,9 @@ class FileBytesTest {
                 assertThat(Arrays.equals(client.respond().body(), CONTENT)).isTrue();
             }
             client.send(ExchangeTest.get("/chunked"));
-            assertThat(client.respond().text()).as("not in chunks").isEqualTo("no");
+            assertThat(client.respond().text()).as("not for chunked responses").isEqualTo("no");
         }
-        Await.until("all are released", LIMIT, () -> made.get() == 15 && released.get() == 15);
+        Await.until("all parts are released", LIMIT, () -> made.get() == 15 && released.get() == 15);
     }
 
     @Test
@@ -90,7 +90,7 @@ class FileBytesTest {
                 assertThat(client.head().status()).isEqualTo(200);
                 client.reset();
             }
-            Await.until("all are released", LIMIT, () -> made.get() > 0 && released.get() == made.get());
+            Await.until("all parts are released", LIMIT, () -> made.get() > 0 && released.get() == made.get());
         }
     }
 

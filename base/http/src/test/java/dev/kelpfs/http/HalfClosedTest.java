@@ -67,7 +67,7 @@ class HalfClosedTest {
             Exchange left = slow.take();
             assertThat(left.request().isAbandoned()).isFalse();
             leaving.reset();
-            Await.until("it is noticed", Duration.ofSeconds(60), () -> left.request().isAbandoned());
+            Await.until("the disconnect is detected", Duration.ofSeconds(60), () -> left.request().isAbandoned());
             assertThat(asked.request().isAbandoned()).isFalse();
             left.respond(Response.of(204));
             asked.respond(Response.of(204));

@@ -120,7 +120,7 @@ class HttpServerTest {
                     assertThat(third.isClosedByServer()).isTrue();
                 }
             }
-            Await.until("there is room again", Duration.ofSeconds(60), () ->
+            Await.until("a connection slot is free again", Duration.ofSeconds(60), () ->
                     server.ask(ExchangeTest.get("/")).status() == 200);
         }
     }

@@ -19,11 +19,11 @@ class IncomingBodyTest {
         Map<String, Consumer<IncomingBody>> ends = Map.of(
                 "complete", IncomingBody::end,
                 "cut", cut -> cut.abort(new RequestBodyException(400, "cut")),
-                "answered before", IncomingBody::discard,
-                "client left", IncomingBody::releaseTargets);
+                "responded early", IncomingBody::discard,
+                "client disconnected", IncomingBody::releaseTargets);
         ends.forEach((how, end) -> {
             body.begin(LENGTH);
-            assertThat(collecting.isExceeded()).as("announced only").isFalse();
+            assertThat(collecting.isExceeded()).as("length declared only").isFalse();
             body.collect(LENGTH, all -> { });
             assertThat(collecting.isExceeded()).as("before: " + how).isTrue();
             body.accept(Unpooled.wrappedBuffer(new byte[10]), UnpooledByteBufAllocator.DEFAULT, Long.MAX_VALUE, 0);

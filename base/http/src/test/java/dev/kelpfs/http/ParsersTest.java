@@ -22,7 +22,7 @@ class ParsersTest {
         Instant time = Instant.parse("1994-11-06T08:49:37Z");
         assertThat(HttpDates.format(time)).isEqualTo("Sun, 06 Nov 1994 08:49:37 GMT");
         assertThat(HttpDates.parse("Sun, 06 Nov 1994 08:49:37 GMT")).contains(time);
-        assertThat(HttpDates.parse("Mon, 06 Nov 1994 08:49:37 GMT")).as("weekday does not fit").contains(time);
+        assertThat(HttpDates.parse("Mon, 06 Nov 1994 08:49:37 GMT")).as("wrong weekday").contains(time);
         for (LocalDateTime day = LocalDateTime.of(1999, 12, 30, 23, 59, 59); day.getYear() < 2002; day = day.plusHours(19)) {
             Instant each = day.toInstant(ZoneOffset.UTC);
             assertThat(HttpDates.parse(HttpDates.format(each))).contains(each);

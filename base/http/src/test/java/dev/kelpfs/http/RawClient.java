@@ -50,7 +50,7 @@ final class RawClient implements AutoCloseable {
                     .filter(line -> line.regionMatches(true, 0, name + ": ", 0, name.length() + 2))
                     .map(line -> line.substring(name.length() + 2))
                     .reduce((a, b) -> {
-                        throw new AssertionError("two headers " + name + ": " + headers);
+                        throw new AssertionError("duplicate header " + name + ": " + headers);
                     })
                     .orElse("");
         }
@@ -84,7 +84,7 @@ final class RawClient implements AutoCloseable {
     /** Status and headers only. */
     RawResponse head() throws IOException {
         String status = line();
-        if (!status.startsWith("HTTP/1.1 ")) throw new AssertionError("no status line: " + status);
+        if (!status.startsWith("HTTP/1.1 ")) throw new AssertionError("invalid status line: " + status);
         List<String> headers = new ArrayList<>();
         for (String line = line(); !line.isEmpty(); line = line()) headers.add(line);
         return new RawResponse(Integer.parseInt(status.substring(9, 12)), headers, new byte[0]);

@@ -78,7 +78,7 @@ class RoutesTest {
     void twoHandlersForOneRouteAreRefused() {
         Routes.Builder builder = Routes.builder().get("/a", says("a"));
         assertThatThrownBy(() -> builder.get("/a", says("b"))).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> builder.get("a", says("b"))).hasMessageContaining("starts with /");
+        assertThatThrownBy(() -> builder.get("a", says("b"))).hasMessageContaining("must start with /");
     }
 
     private static String ask(String method, String target) throws Exception {

@@ -20,7 +20,7 @@ class TimeoutsTest {
     void idleConnectionIsClosedWithoutAWord() throws Exception {
         try (TestServer server = start(HttpTimeouts.defaults().withIdle(SHORT))) {
             // A client that is late with its first request counts as idle too; then another one tries.
-            Await.until("a client that was in time is closed later", LONG, () -> {
+            Await.until("the idle connection is closed after a timely request", LONG, () -> {
                 try (RawClient client = server.connect()) {
                     client.send(ExchangeTest.get("/"));
                     assertThat(client.respond().status()).isEqualTo(200);
@@ -45,7 +45,7 @@ class TimeoutsTest {
     void headThatDripsIsNoExcuse() throws Exception {
         try (TestServer server = start(HttpTimeouts.defaults().withHead(SHORT)); RawClient client = server.connect()) {
             client.send("GET / HTTP/1.1\r\nHost: x\r\n");
-            Await.until("the server has had enough", Duration.ofSeconds(60), () -> {
+            Await.until("the server times out", Duration.ofSeconds(60), () -> {
                 if (client.isResponseThere()) return true;
                 client.send("A: b\r\n");
                 return false;
@@ -71,7 +71,7 @@ class TimeoutsTest {
     void drippingBodyIsTooSlow() throws Exception {
         try (TestServer server = start(HttpTimeouts.defaults().withBody(SHORT, 1_000_000)); RawClient client = server.connect()) {
             client.send("POST /collect HTTP/1.1\r\nHost: x\r\nContent-Length: 100000\r\n\r\nabc");
-            Await.until("the server has had enough", Duration.ofSeconds(60), () -> {
+            Await.until("the server times out", Duration.ofSeconds(60), () -> {
                 if (client.isResponseThere()) return true;
                 client.send("a");
                 return false;
@@ -117,7 +117,7 @@ class TimeoutsTest {
                             }
                         }))),
                         options -> options.withTimeouts(impatient))) {
-            Await.until("a client that was in time is cut off later", LONG, () -> {
+            Await.until("the stalled client is disconnected after a timely request", LONG, () -> {
                 try (RawClient client = server.connect()) {
                     client.send(ExchangeTest.get("/"));
                     assertThat(client.head().status()).isEqualTo(200);

@@ -46,16 +46,12 @@ record ImageLimits(long memoryBytes) {
     /** Why a picture of this size is not decoded; empty if it may be. @param frames more than 1 if it moves */
     static Optional<String> tooManyPixels(int width, int height, int frames) {
         if ((long) width * height <= MAX_DECODED_PIXELS / frames) return Optional.empty();
-        return Optional.of("the picture has " + width + " x " + height + " pixels" + (frames > 1 ? " in each of " + frames + " frames" : "")
-                + ", and at most " + MAX_DECODED_PIXELS
-                + " are decoded; ask for it as it is, without a size and a cut");
+        return Optional.of("the image is " + width + " x " + height + " pixels" + (frames > 1 ? " in each of " + frames + " frames" : "") + ", which exceeds the limit of " + MAX_DECODED_PIXELS + " pixels; request the original without resizing or cropping");
     }
 
     /** Why a plan is refused; empty if it is not. */
     Optional<String> tooMuchMemory(long bytes, ResizePlan plan) {
         if (bytes <= memoryBytes) return Optional.empty();
-        return Optional.of("making " + plan.width() + " x " + plan.height() + " pixels of " + plan.part().width() + " x "
-                + plan.part().height() + " takes " + bytes + " bytes of memory, and pictures have " + memoryBytes
-                + "; ask for a smaller size, or for the picture as it is, or give the server more heap");
+        return Optional.of("resizing " + plan.part().width() + " x " + plan.part().height() + " to " + plan.width() + " x " + plan.height() + " pixels needs " + bytes + " bytes, but the image memory limit is " + memoryBytes + "; request a smaller size or the original image, or increase the server's heap");
     }
 }

@@ -212,7 +212,7 @@ public final class ImageProcessor implements AutoCloseable {
         } catch (ExecutionException failed) {
             if (failed.getCause() instanceof Error error) throw error;
             // Decoders throw all kinds of exceptions for damaged files, which are then not treated as images.
-            LOG.debug("an image could not be decoded", failed.getCause());
+            LOG.debug("failed to decode an image", failed.getCause());
             return UNCHANGED;
         }
     }

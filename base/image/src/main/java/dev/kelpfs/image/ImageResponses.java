@@ -23,8 +23,7 @@ public record ImageResponses(ImageProcessor processor) {
         try {
             long bytes = content.bytes();
             if (bytes > processor.maxFileBytes()) {
-                throw new HttpException(UNPROCESSABLE, "the picture has " + bytes + " bytes, and at most "
-                        + processor.maxFileBytes() + " are worked on; ask for it as it is, without a size and a cut");
+                throw new HttpException(UNPROCESSABLE, "the image is " + bytes + " bytes, which exceeds the processing limit of " + processor.maxFileBytes() + "; request the original without resizing or cropping");
             }
             ImageSource file = new ImageSource(bytes, content::readAll, request::isAbandoned);
             return switch (processor.transform(file, format, resize)) {
@@ -42,6 +41,6 @@ public record ImageResponses(ImageProcessor processor) {
     }
 
     static HttpException busy() {
-        return new HttpException(503, "too many pictures are worked on; try again in a moment");
+        return new HttpException(503, "too many images are being processed; try again shortly");
     }
 }

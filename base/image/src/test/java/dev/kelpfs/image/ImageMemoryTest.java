@@ -28,7 +28,7 @@ class ImageMemoryTest {
                 share.completeExceptionally(interrupted);
             }
         });
-        Await.until("it waits", Await.LONGEST, () -> memory.waiting() > before);
+        Await.until("the request is waiting", Await.LONGEST, () -> memory.waiting() > before);
         return share;
     }
 
@@ -40,7 +40,7 @@ class ImageMemoryTest {
     void aRequestThatWaitsForProcessingIsNotOvertaken() throws Exception {
         ImageMemory.Share first = now(600).orElseThrow();
         var large = later(900, new AtomicBoolean());
-        assertThat(now(100)).as("would fit, but came later").isEmpty();
+        assertThat(now(100)).as("would fit, but arrived later").isEmpty();
         first.close();
         granted(large).close();
         assertThat(now(1000)).isPresent();

@@ -127,7 +127,7 @@ class ImageProcessorTest {
                 .put("WEBPVP8X".getBytes(StandardCharsets.US_ASCII)).putInt(9).put(new byte[10])
                 .put("EXIF".getBytes(StandardCharsets.US_ASCII)).putInt(26).put(exif(8)).array();
         assertThat(Orientation.numberIn(webp)).isEqualTo(8);
-        assertThat(Orientation.numberIn(Arrays.copyOf(webp, 50))).as("cut off").isEqualTo(1);
+        assertThat(Orientation.numberIn(Arrays.copyOf(webp, 50))).as("truncated").isEqualTo(1);
     }
 
     @Test
@@ -146,7 +146,7 @@ class ImageProcessorTest {
             for (int i = 0; i < ImageProcessor.MAX_REQUESTS; i++) {
                 clients.submit(() -> processor.transform(slow, ImageFormat.PNG, SMALL));
             }
-            Await.until("all but the first wait", Await.LONGEST, () -> waiting.size() == ImageProcessor.MAX_REQUESTS - 1);
+            Await.until("all but the first request are waiting", Await.LONGEST, () -> waiting.size() == ImageProcessor.MAX_REQUESTS - 1);
             assertThat(processor.transform(file(), ImageFormat.PNG, SMALL)).isInstanceOf(ImageResult.Busy.class);
             clients.shutdownNow();
             slowDisk.countDown();

@@ -33,8 +33,7 @@ final class ConnectionLimit extends ChannelInboundHandlerAdapter implements Serv
     /** Connections above the limit that get an answer at the same time. */
     private static final int MOST_ANSWERED = 100;
     private static final int ANSWER_SECONDS = 5;
-    private static final String REASON = "this server has as many connections as it takes, from this address or from all; close some, or"
-            + " try again later";
+    private static final String REASON = "this server has reached its per-address or total connection limit;" + " close some connections or try again later";
 
     private final ConnectionPlaces places;
     private final Set<SocketAddress> aboveLimit = ConcurrentHashMap.newKeySet();
@@ -83,7 +82,7 @@ final class ConnectionLimit extends ChannelInboundHandlerAdapter implements Serv
     /** Once a minute, because clients try again and again. */
     private void report(ChannelHandlerContext context, InetSocketAddress peer) {
         if (!isReported.compareAndSet(false, true)) return;
-        LOG.warn("gRPC connections are refused, one of {}: {}", peer.getAddress().getHostAddress(), REASON);
+        LOG.warn("rejecting gRPC connections, including one from {}: {}", peer.getAddress().getHostAddress(), REASON);
         context.executor().schedule(() -> isReported.set(false), 1, TimeUnit.MINUTES);
     }
 

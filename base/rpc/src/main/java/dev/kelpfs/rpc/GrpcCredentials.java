@@ -15,7 +15,7 @@ final class GrpcCredentials {
 
     static SslContext ofServer(Tls tls) {
         X509ExtendedKeyManager identity = tls.identity()
-                .orElseThrow(() -> new IllegalArgumentException("a server needs a certificate to speak TLS"));
+                .orElseThrow(() -> new IllegalArgumentException("a TLS server requires a certificate"));
         SslContextBuilder builder = SslContextBuilder.forServer(identity);
         tls.trust().ifPresent(trust -> builder.trustManager(trust).clientAuth(ClientAuth.REQUIRE));
         return built(builder, tls);
@@ -36,7 +36,7 @@ final class GrpcCredentials {
         try {
             return builder.build();
         } catch (SSLException missing) {
-            throw new IllegalStateException("this Java runtime cannot speak TLS as asked for: " + missing.getMessage(), missing);
+            throw new IllegalStateException("this Java runtime does not support the configured TLS settings: " + missing.getMessage(), missing);
         }
     }
 }

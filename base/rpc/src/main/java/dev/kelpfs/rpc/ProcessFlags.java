@@ -67,7 +67,7 @@ public record ProcessFlags(String process, String version, String command, List<
         List<List<String>> lines = new ArrayList<>();
         for (String line : text.split("\n")) {
             List<String> fields = Stream.of(line.split(" ", -1)).map(field -> URLDecoder.decode(field, UTF_8)).collect(Collectors.toList());
-            if (fields.size() != FIELDS) throw new IllegalArgumentException("these are no flags of a process");
+            if (fields.size() != FIELDS) throw new IllegalArgumentException("malformed process flags");
             lines.add(fields);
         }
         List<String> first = lines.get(0);

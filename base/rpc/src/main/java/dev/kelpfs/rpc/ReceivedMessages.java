@@ -159,7 +159,7 @@ final class ReceivedMessages extends ServerStreamTracer {
     @GuardedBy("this")
     private @Nullable Status grow(long bytes) {
         if (refused != null) return refused;
-        return bytes > maxBytes ? exhausted("its messages have at most " + maxBytes / MEBIBYTE + " MiB") : hold(bytes);
+        return bytes > maxBytes ? exhausted("message exceeds the limit of " + maxBytes / MEBIBYTE + " MiB") : hold(bytes);
     }
 
     @GuardedBy("this")
@@ -167,8 +167,7 @@ final class ReceivedMessages extends ServerStreamTracer {
         long missing = bytes - MessageMemory.FREE_BYTES - taken;
         if (missing <= 0) return null;
         if (!memory.take(missing)) {
-            return exhausted("the messages of all calls have " + memory.capacity() / MEBIBYTE + " MiB together, a quarter of the"
-                    + " server's heap (-Xmx), which are in use; try again, or send less at once");
+            return exhausted("the shared message memory of " + memory.capacity() / MEBIBYTE + " MiB, a quarter of the server's heap (-Xmx), is exhausted; try again or send smaller messages");
         }
         taken += missing;
         return null;
@@ -185,8 +184,7 @@ final class ReceivedMessages extends ServerStreamTracer {
             long seconds = (long) checks * RpcLimits.SLOW_MESSAGE_CHECK_SECONDS - RpcLimits.SLOW_MESSAGE_GRACE_SECONDS;
             if (wireBytes >= seconds * RpcLimits.SLOWEST_MESSAGE_BYTES_PER_SECOND) return;
         }
-        refuse(exhausted("a message took too long to arrive; large ones need " + RpcLimits.SLOWEST_MESSAGE_BYTES_PER_SECOND / 1024
-                + " KiB a second"));
+        refuse(exhausted("message arrived too slowly; large messages must be sent at " + RpcLimits.SLOWEST_MESSAGE_BYTES_PER_SECOND / 1024 + " KiB/s or more"));
     }
 
     private void refuse(Status reason) {

@@ -24,7 +24,7 @@ public final class ResponseTrailers implements ServerInterceptor {
      */
     public static Metadata current() {
         Metadata trailers = CURRENT.get();
-        if (trailers == null) throw new IllegalStateException("no call with trailers runs on this thread");
+        if (trailers == null) throw new IllegalStateException("no current call with trailers on this thread");
         return trailers;
     }
 

@@ -147,7 +147,7 @@ public final class RpcServer implements AutoCloseable {
     private static IOException withAddress(IOException failed, InetSocketAddress address) {
         String where = address.getAddress().getHostAddress() + ":" + address.getPort();
         BindException named = new BindException(
-                "cannot listen for gRPC on " + where + ": is another server running there? Choose another -port.grpc, or stop it");
+                "cannot listen for gRPC on " + where + ": another server may be using the port; stop it or choose a different -port.grpc");
         named.initCause(failed);
         return named;
     }

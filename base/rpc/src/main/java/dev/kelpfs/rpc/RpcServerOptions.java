@@ -31,7 +31,7 @@ public record RpcServerOptions(
         additionalAddresses = List.copyOf(additionalAddresses);
         nonBlockingMethods = Set.copyOf(nonBlockingMethods);
         heavyMethods = Set.copyOf(heavyMethods);
-        if (addresses.isEmpty()) throw new IllegalArgumentException("a server needs an address to listen on");
+        if (addresses.isEmpty()) throw new IllegalArgumentException("at least one listen address is required");
     }
 
     public static RpcServerOptions on(List<InetSocketAddress> addresses) {

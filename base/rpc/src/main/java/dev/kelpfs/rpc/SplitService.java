@@ -27,7 +27,7 @@ public final class SplitService implements BindableService {
         for (MethodDescriptor<?, ?> method : first.getServiceDescriptor().getMethods()) {
             int owner = owner(parts, method);
             ServerMethodDefinition<?, ?> answer = bound.get(owner).getMethod(method.getFullMethodName());
-            if (answer == null) throw new IllegalArgumentException(parts.get(owner).getClass() + " is of another service");
+            if (answer == null) throw new IllegalArgumentException(parts.get(owner).getClass() + " belongs to a different service");
             whole.addMethod(answer);
         }
         definition = whole.build();
@@ -39,8 +39,7 @@ public final class SplitService implements BindableService {
         for (int i = 0; i < parts.size(); i++) {
             if (!overrides(parts.get(i).getClass(), String.valueOf(method.getBareMethodName()))) continue;
             if (owner >= 0) {
-                throw new IllegalArgumentException(method.getBareMethodName() + " is implemented by " + parts.get(owner).getClass()
-                        + " and by " + parts.get(i).getClass() + "; keep one of the two");
+                throw new IllegalArgumentException(method.getBareMethodName() + " is implemented by both " + parts.get(owner).getClass() + " and " + parts.get(i).getClass() + "; remove one");
             }
             owner = i;
         }

@@ -68,7 +68,7 @@ public final class StreamingResponse<T> {
             }
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
-            throw new ClientGoneException("the server is stopping");
+            throw new ClientGoneException("the server is shutting down");
         } finally {
             lock.unlock();
         }

@@ -84,7 +84,7 @@ public final class UnaryStreamPool<Q, A> {
             } catch (ExecutionException ended) {
                 throw (StatusRuntimeException) ended.getCause();
             } catch (TimeoutException silent) {
-                call.cancel("no response in time", silent);
+                call.cancel("response timed out", silent);
                 throw Status.DEADLINE_EXCEEDED.withDescription(
                         "no response after " + TimeUnit.NANOSECONDS.toMillis(longestNanos) + " ms").asRuntimeException();
             } catch (InterruptedException interrupted) {
@@ -125,7 +125,7 @@ public final class UnaryStreamPool<Q, A> {
 
         /** Why it has ended. */
         synchronized Status end() {
-            return end == null || end.isOk() ? Status.UNAVAILABLE.withDescription("the server ends all streams without a response") : end;
+            return end == null || end.isOk() ? Status.UNAVAILABLE.withDescription("the server keeps closing streams without responding") : end;
         }
 
         void close() {

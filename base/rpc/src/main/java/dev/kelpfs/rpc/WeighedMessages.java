@@ -68,7 +68,7 @@ final class WeighedMessages {
             try {
                 return message instanceof KnownLength && message.available() <= SMALL_BYTES;
             } catch (IOException impossible) {
-                throw new IllegalStateException("the length of a message in memory is known", impossible);
+                throw new IllegalStateException("the length of an in-memory message must be known", impossible);
             }
         }
     }

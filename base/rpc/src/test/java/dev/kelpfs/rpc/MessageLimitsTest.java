@@ -85,8 +85,8 @@ class MessageLimitsTest {
         AssignRequest fits = AssignRequest.newBuilder().setCollection("x".repeat(MOST_OF_ASSIGN - 100)).build();
         AssignRequest tooLarge = AssignRequest.newBuilder().setCollection("x".repeat(MOST_OF_ASSIGN)).build();
         assertThat(calls().assign(fits).getCount()).isEqualTo(MOST_OF_ASSIGN - 100);
-        assertExhausted(() -> calls().assign(tooLarge), "master_pb.Seaweed/Assign: its messages have at most 1 MiB");
-        assertExhausted(() -> calls().withCompression("gzip").assign(tooLarge), "at most 1 MiB");
+        assertExhausted(() -> calls().assign(tooLarge), "master_pb.Seaweed/Assign: message exceeds the limit of 1 MiB");
+        assertExhausted(() -> calls().withCompression("gzip").assign(tooLarge), "limit of 1 MiB");
         assertThat(ping(2 * MEBIBYTE, "")).as("another method, on the same connection").isEqualTo(2 * MEBIBYTE);
     }
 
@@ -94,8 +94,8 @@ class MessageLimitsTest {
     void callsShareTheMemoryAndSmallOnesGoOn() throws Exception {
         CompletableFuture<Long> first = CompletableFuture.supplyAsync(() -> ping(3 * MEBIBYTE + 1, ""), handlers);
         assertThat(working.await(60, TimeUnit.SECONDS)).isTrue();
-        assertExhausted(() -> ping(2 * MEBIBYTE, ""), "have 4 MiB together");
-        assertExhausted(() -> ping(2 * MEBIBYTE, "gzip"), "have 4 MiB together");
+        assertExhausted(() -> ping(2 * MEBIBYTE, ""), "shared message memory of 4 MiB");
+        assertExhausted(() -> ping(2 * MEBIBYTE, "gzip"), "shared message memory of 4 MiB");
         for (int i = 0; i < 20; i++) assertThat(ping(1000, "")).isEqualTo(1000);
 
         mayEnd.countDown();
@@ -108,8 +108,8 @@ class MessageLimitsTest {
     @Test
     void whatAMessageTakesAsObjectsCounts() {
         assertThat(lookUp(20_000, "").getVolumeIdLocationsCount()).isEqualTo(1);
-        assertExhausted(() -> lookUp(500_000, ""), "have 4 MiB together");
-        assertExhausted(() -> lookUp(500_000, "gzip"), "have 4 MiB together");
+        assertExhausted(() -> lookUp(500_000, ""), "shared message memory of 4 MiB");
+        assertExhausted(() -> lookUp(500_000, "gzip"), "shared message memory of 4 MiB");
         assertThat(lookUp(20_000, "gzip").getVolumeIdLocations(0).getVolumeOrFileId()).isEqualTo("20000");
     }
 
@@ -128,13 +128,13 @@ class MessageLimitsTest {
                 SeaweedGrpc.SeaweedBlockingStub calls = SeaweedGrpc.newBlockingStub(
                         connected.get(i).to(new ServerAddress("127.0.0.1", 1, small.port()))).withDeadlineAfter(60, TimeUnit.SECONDS);
                 if (i < 3) assertThat(calls.assign(AssignRequest.getDefaultInstance()).getCount()).isZero();
-                else assertThatThrownBy(() -> calls.assign(AssignRequest.getDefaultInstance())).as("three quarters are for one address")
-                        .hasMessageContaining("UNAVAILABLE: this server has as many connections as it takes");
+                else assertThatThrownBy(() -> calls.assign(AssignRequest.getDefaultInstance())).as("one address may use three quarters of the connections")
+                        .hasMessageContaining("UNAVAILABLE: this server has reached its per-address or total connection limit");
             }
             connected.get(0).close();
             SeaweedGrpc.SeaweedBlockingStub last = SeaweedGrpc.newBlockingStub(
                     connected.get(3).to(new ServerAddress("127.0.0.1", 1, small.port()))).withDeadlineAfter(60, TimeUnit.SECONDS);
-            Await.until("the place of a closed connection is free", Await.LONGEST,
+            Await.until("the closed connection's slot is released", Await.LONGEST,
                     () -> last.assign(AssignRequest.getDefaultInstance()).getCount() == 0);
         } finally {
             connected.forEach(RpcChannels::close);
@@ -162,11 +162,11 @@ class MessageLimitsTest {
         complete.inboundMessageRead(0, 3 * MEBIBYTE / 2, 3 * MEBIBYTE / 2);
 
         for (int second = 0; second < 30; second += RpcLimits.SLOW_MESSAGE_CHECK_SECONDS) memory.checkSlow();
-        assertThat(refused).as("in the first half minute").isEmpty();
+        assertThat(refused).as("during the first 30 seconds").isEmpty();
         assertThat(memory.take(2 * MEBIBYTE)).isFalse();
         memory.checkSlow();
         assertThat(refused).extracting(Status::getCode).containsExactly(Code.RESOURCE_EXHAUSTED);
-        assertThat(refused.get(0).getDescription()).contains("took too long");
+        assertThat(refused.get(0).getDescription()).contains("arrived too slowly");
         assertThat(memory.take(2 * MEBIBYTE)).isTrue();
     }
 

@@ -66,7 +66,7 @@ class RpcServerTest {
     @Test
     void answersAtAnAddressOfIpv6() throws IOException {
         InetAddress six = InetAddress.getByName("::1");
-        assumeTrue(NetworkInterface.getByInetAddress(six) != null, "this machine has no IPv6");
+        assumeTrue(NetworkInterface.getByInetAddress(six) != null, "IPv6 is not available on this host");
         RpcServerOptions options = RpcServerOptions.on(List.of(new InetSocketAddress(six, 0)));
         try (RpcServer other = RpcServer.start(runtime, options, List.of(new PingService()), () -> "fresh")) {
             assertThat(ping(channels.to(new ServerAddress("::1", 1, other.port())))).isEqualTo(7);
@@ -126,7 +126,7 @@ class RpcServerTest {
         channels.forget(address(server));
 
         assertThat(channels.to(address(server))).isNotSameAs(first);
-        assertThatThrownBy(() -> ping(first)).as("who had it just before can repeat the call").isInstanceOfSatisfying(
+        assertThatThrownBy(() -> ping(first)).as("a caller holding the old channel can safely retry").isInstanceOfSatisfying(
                 StatusRuntimeException.class, failed -> assertThat(ConnectFailures.isUnsent(failed.getStatus())).isTrue());
         assertThat(ping(channels.to(address(server)))).isEqualTo(7);
     }

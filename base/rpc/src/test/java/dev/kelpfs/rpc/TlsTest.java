@@ -222,7 +222,7 @@ class TlsTest {
             files.put("client.key", AUTHORITY.issue("somebody").key());
             files.remove("server.crt");
             assertThat(tls.refresh()).hasSize(2)
-                    .anySatisfy(problem -> assertThat(problem).contains("client.key", "does not fit", "client.crt"))
+                    .anySatisfy(problem -> assertThat(problem).contains("client.key", "does not match", "client.crt"))
                     .anySatisfy(problem -> assertThat(problem).contains("server.crt", "does not exist"));
             assertThat(callerOf(server, client)).startsWith("CN=master1 renewed");
 
@@ -267,17 +267,17 @@ class TlsTest {
                 return Arrays.copyOfRange(general, at + header, general.length);
             }
         }
-        throw new AssertionError("no key in the general form");
+        throw new AssertionError("no key found in the PKCS #8 encoding");
     }
 
     @Test
     void whatIsHalfSetIsRefusedWithItsReason() {
         assertWrong("grpc.volume.key", "", "grpc.volume.cert", "grpc.volume.key is not");
-        assertWrong("grpc.ca", "", "needs grpc.ca");
+        assertWrong("grpc.ca", "", "requires grpc.ca");
         assertWrong("grpc.volume.cert", "nowhere.crt", "nowhere.crt", "does not exist");
-        assertWrong("grpc.volume.cert", "server.key", "holds no certificate");
-        assertWrong("grpc.volume.key", "client.key", "does not fit");
-        assertWrong("grpc.volume.key", "ca.crt", "holds no private key");
+        assertWrong("grpc.volume.cert", "server.key", "no PEM certificate");
+        assertWrong("grpc.volume.key", "client.key", "does not match");
+        assertWrong("grpc.volume.key", "ca.crt", "no PEM private key");
         assertWrong("tls.min_version", "TLS 1.4", "TLS 1.4", "TLS 1.3");
         assertWrong("tls.max_version", "TLS 1.1", "tls.max_version");
         assertWrong("tls.cipher_suites", "ROT13", "ROT13");
@@ -293,7 +293,7 @@ class TlsTest {
     void whereAnAuthorityIsNamedNoProcessUsesPlainText() {
         for (String without : List.of("filer", "s3")) {
             assertThatThrownBy(() -> tls().server(without)).isInstanceOf(ConfigurationException.class)
-                    .hasMessageContainingAll("grpc.ca", "grpc." + without + ".cert", "plain text");
+                    .hasMessageContainingAll("grpc.ca", "grpc." + without + ".cert", "plaintext");
         }
         assertThatThrownBy(() -> tls().client()).isInstanceOf(ConfigurationException.class).hasMessageContaining("grpc.client.cert");
     }

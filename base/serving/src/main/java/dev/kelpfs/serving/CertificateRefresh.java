@@ -26,7 +26,7 @@ public final class CertificateRefresh implements AutoCloseable {
         this.settings = settings;
         this.server = settings.server(role).http();
         this.task = new PeriodicTask(
-                "reading the certificate again", Thread.ofVirtual().name("kelp-" + role + "-certificate").factory(), ticker, INTERVAL,
+                "reloading the certificate", Thread.ofVirtual().name("kelp-" + role + "-certificate").factory(), ticker, INTERVAL,
                 this::refresh);
     }
 
@@ -52,7 +52,7 @@ public final class CertificateRefresh implements AutoCloseable {
     private void refresh() {
         List<String> now = settings.refresh();
         // A file may be broken for a moment while it is replaced, and is reported once.
-        if (!now.equals(problems)) now.forEach(problem -> LOG.error("{}; the old certificate is still used", problem));
+        if (!now.equals(problems)) now.forEach(problem -> LOG.error("{}; continuing with the old certificate", problem));
         problems = now;
     }
 

@@ -97,7 +97,7 @@ public final class ForwardedPorts implements AutoCloseable {
             };
         } catch (IOException failed) {
             // Such as too many open files.
-            if (!isClosed) LOG.warn("{} cannot take a connection: {}", socket, failed.getMessage());
+            if (!isClosed) LOG.warn("{} failed to accept a connection: {}", socket, failed.getMessage());
             Thread.sleep(PAUSE_MILLIS);
             return places::release;
         }
@@ -117,7 +117,7 @@ public final class ForwardedPorts implements AutoCloseable {
             // A client that is still sending would lose the end of the answer if its connection were closed at once.
             requests.join(LINGER);
         } catch (IOException | RuntimeException gone) {
-            LOG.debug("a connection cannot be passed on to {}", now, gone);
+            LOG.debug("failed to forward a connection to {}", now, gone);
         } catch (InterruptedException impossible) {
             Thread.currentThread().interrupt();
         } finally {
@@ -140,7 +140,7 @@ public final class ForwardedPorts implements AutoCloseable {
         try {
             socket.close();
         } catch (Exception failed) {
-            LOG.debug("a socket did not close properly", failed);
+            LOG.debug("failed to close a socket", failed);
         }
     }
 

@@ -15,16 +15,16 @@ import java.util.Map;
  */
 enum HttpRights {
     /** For health checks, pages about the server itself, and the pictures on them. */
-    EVERYBODY("everybody"),
+    EVERYBODY("anyone"),
     /** It names all volumes. */
-    PAGE("everybody, where no key for writes is set or access.ui is true"),
+    PAGE("anyone, if no write key is set or access.ui is true"),
     LISTED("addresses on the white list"),
     /** GET too changes something here. */
-    LISTED_CHANGE("addresses on the white list, but not pages of other sites"),
-    FILE_TOKEN("who has a token for the file, where keys are set; changes need an address on the white list, too"),
-    PATH_TOKEN("who has a token for the path, where keys are set; directories with secrets always need one"),
-    SIGNED("who signs for a user with the permission, see below; everybody where a policy or list allows it"),
-    LOGIN("users that log in, with their permissions");
+    LISTED_CHANGE("addresses on the white list, except for cross-site requests"),
+    FILE_TOKEN("holders of a token for the file, if keys are set; writes also require an address on the white list"),
+    PATH_TOKEN("holders of a token for the path, if keys are set; directories with secrets always require one"),
+    SIGNED("requests signed by a user with the permission (see below); anyone if a policy or ACL allows it"),
+    LOGIN("logged-in users, subject to their permissions");
 
     /** Kinds of servers as in {@link Server#start}, and below each its routes. A star stands for the rest of the path. */
     private static final String TABLE = """
@@ -139,7 +139,7 @@ enum HttpRights {
         return routes.guarded((route, handler) -> {
             HttpRights rights = BY_SERVER.getOrDefault(kind, Map.of()).get(route);
             if (rights != null) return rights.before(handler, access);
-            throw new IllegalStateException("route " + route + " of " + kind + " has no row in HttpRights, which says who may call it");
+            throw new IllegalStateException("route " + route + " of the " + kind + " has no access policy in HttpPermissions");
         });
     }
 

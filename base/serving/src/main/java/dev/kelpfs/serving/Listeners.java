@@ -51,6 +51,6 @@ public record Listeners(
     }
 
     private static void check(int port, String what) {
-        if (port < 0 || port > MAX_PORT) throw new IllegalArgumentException(what + " must be 0 to 65535, got " + port);
+        if (port < 0 || port > MAX_PORT) throw new IllegalArgumentException(what + " must be between 0 and 65535, got " + port);
     }
 }

@@ -25,15 +25,15 @@ public record LocalSocket(Path path, boolean isRequired) {
             server.listen(path);
         } catch (IOException failed) {
             if (isRequired) throw failed;
-            LOG.warn("{}; clients reach this server by its port", failed.getMessage());
+            LOG.warn("{}; clients must use this server's TCP port instead", failed.getMessage());
         }
     }
 
     /** Deletes the file that a killed server has left, and nothing else. */
     private void makeRoom(Disk disk) throws IOException {
         if (!disk.exists(path)) return;
-        if (!disk.isSocket(path)) throw new IOException("cannot listen on " + path + ": another file has this name");
-        if (isServed()) throw new IOException("cannot listen on " + path + ": another server does");
+        if (!disk.isSocket(path)) throw new IOException("cannot listen on " + path + ": the path exists and is not a socket");
+        if (isServed()) throw new IOException("cannot listen on " + path + ": another server is listening on it");
         disk.delete(path);
     }
 

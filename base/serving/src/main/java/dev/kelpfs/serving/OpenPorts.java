@@ -39,7 +39,7 @@ final class OpenPorts {
             case "filer" -> {
                 boolean writable = security.filers().writeKey().isEmpty();
                 if (writable || security.filers().readKey().isEmpty()) {
-                    open.add(line(httpPort, "can read " + (writable ? "and change " : "") + "all files, those of buckets too",
+                    open.add(line(httpPort, "can read " + (writable ? "and modify " : "") + "all files, including those in buckets",
                             "jwt.filer_signing.key and jwt.filer_signing.read.key in security.toml"));
                 }
             }
@@ -49,12 +49,12 @@ final class OpenPorts {
         boolean asksCallers = hasList || !security.clusterKey().isEmpty() || security.trustsNetwork();
         if (!isGrpcClosed && !asksCallers) {
             open.add(line(grpcPort, "can administer this " + kind,
-                    "certificates or any of the keys of tokens in security.toml, or " + LIST));
+                    "certificates or any JWT key in security.toml, or " + LIST));
         }
         return open;
     }
 
     private static String line(int port, String what, String remedy) {
-        return "port " + port + " is open: whoever reaches it " + what + ". It is closed by " + remedy;
+        return "port " + port + " is open: any client that reaches it " + what + ". To secure it, set " + remedy;
     }
 }

@@ -27,9 +27,9 @@ public final class RequestMetrics {
 
     /** Registers {@code request_total} and {@code request_seconds}. @param prefix of their names; each can be registered once */
     public RequestMetrics(PrometheusRegistry registry, String prefix) {
-        requests = Counter.builder().name(prefix + "request_total").help("requests answered").withoutExemplars()
+        requests = Counter.builder().name(prefix + "request_total").help("completed requests").withoutExemplars()
                 .labelNames("type", "code").register(registry);
-        seconds = Histogram.builder().name(prefix + "request_seconds").help("time from the head of a request to its answer")
+        seconds = Histogram.builder().name(prefix + "request_seconds").help("request latency from receiving the headers to sending the response")
                 .classicOnly().classicExponentialUpperBounds(FIRST_BUCKET_SECONDS, 2, BUCKETS)
                 .withoutExemplars().labelNames("type").register(registry);
         for (RequestKind kind : RequestKind.values()) secondsByKind[kind.ordinal()] = seconds.labelValues(kind.name());

@@ -70,7 +70,7 @@ public record RequestTotals(String process, double reads, double writes, double 
     static RequestTotals parse(String text) {
         List<String[]> lines = text.lines().map(line -> line.split(" ")).toList();
         if (lines.isEmpty() || lines.getFirst().length != 4 || lines.stream().skip(1).anyMatch(line -> line.length != 2)) {
-            throw new IllegalArgumentException("these are no totals of requests");
+            throw new IllegalArgumentException("malformed request totals");
         }
         String[] first = lines.getFirst();
         return new RequestTotals(first[0], Double.parseDouble(first[1]), Double.parseDouble(first[2]), Double.parseDouble(first[3]),

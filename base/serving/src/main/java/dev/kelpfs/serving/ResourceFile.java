@@ -28,7 +28,7 @@ public record ResourceFile(String path, String type, int maxAgeSeconds) {
 
     private static byte[] read(Class<?> owner, String resource) {
         try (InputStream in = owner.getResourceAsStream(resource)) {
-            if (in == null) throw new IllegalStateException("the build lacks the resource " + resource + " of " + owner.getPackageName());
+            if (in == null) throw new IllegalStateException("resource " + resource + " of " + owner.getPackageName() + " is missing from the build");
             return in.readAllBytes();
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);

@@ -60,15 +60,13 @@ final class RpcGuard implements ServerInterceptor {
         }
         if (!isListed) return unlisted(call);
         if (!access.whiteList().admitsAll() || hasProof) return null;
-        return Status.UNAUTHENTICATED.withDescription("this server wants to know who calls: use the same jwt keys in security.toml as it"
-                + " does, or a certificate, or put the address of the caller on its white list; for servers and clients of SeaweedFS,"
-                + " set trustNetwork = true under [grpc] at the servers of Kelp");
+        return Status.UNAUTHENTICATED.withDescription("authentication required; use the same jwt keys in security.toml as this server, present a" + " certificate, or add the caller's address to the server's white list;" + " for SeaweedFS servers and clients, set trustNetwork = true under [grpc] on the Kelp servers");
     }
 
     private static Status unlisted(ServerCall<?, ?> call) {
         InetAddress address = address(call);
         String caller = address == null ? "the caller" : address.getHostAddress();
-        return Status.PERMISSION_DENIED.withDescription(caller + " is not on the white list of the server (guard.white_list, -whiteList)");
+        return Status.PERMISSION_DENIED.withDescription(caller + " is not on the server's white list (guard.white_list, -whiteList)");
     }
 
     private static @Nullable InetAddress address(ServerCall<?, ?> call) {
@@ -90,7 +88,7 @@ final class RpcGuard implements ServerInterceptor {
         long now = ticker.nanos();
         long next = nextLogNanos.get();
         if (now - next < 0 || !nextLogNanos.compareAndSet(next, now + LOG_INTERVAL_NANOS)) return;
-        LOG.warn("{} of {} was refused: {}", call.getMethodDescriptor().getFullMethodName(),
+        LOG.warn("{} from {} was denied: {}", call.getMethodDescriptor().getFullMethodName(),
                 call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR), refusal.getDescription());
     }
 }

@@ -209,7 +209,7 @@ enum RpcRights {
     static Method of(String method) {
         Method row = BY_NAME.get(method);
         if (row != null) return row;
-        throw new IllegalStateException(method + " has no row in RpcRights, which says who may call it");
+        throw new IllegalStateException(method + " has no access policy in RpcPermissions");
     }
 
     /** All rows by the full name. */

@@ -64,7 +64,7 @@ public final class Server implements AutoCloseable {
         ServerAddress address = server.address();
         String host = settings.listeners().bindHost();
         boolean hasGrpc = server.ports.containsKey(ServerBuilder.GRPC);
-        LOG.info("{} {} listens on {}, {} port {}{}", kind, address, host.isEmpty() ? "every address" : host, server.protocol(),
+        LOG.info("{} {} listening on {}, {} port {}{}", kind, address, host.isEmpty() ? "all interfaces" : host, server.protocol(),
                 address.httpPort(), hasGrpc ? ", gRPC port " + address.grpcPort() : "");
         List<String> open = OpenPorts.of(kind, ListenAddresses.of(host, address.httpPort()), address.httpPort(), address.grpcPort(),
                 settings.security(), !hasGrpc || environment.tls().grpc().isPresent());
@@ -124,7 +124,7 @@ public final class Server implements AutoCloseable {
     public synchronized void close() {
         if (parts.isEmpty()) return;
         stop.start();
-        LOG.info("{} {} stops", kind, address);
+        LOG.info("{} {} stopping", kind, address);
         closeAll(kind, parts);
     }
 
@@ -133,7 +133,7 @@ public final class Server implements AutoCloseable {
             try {
                 parts.pop().close();
             } catch (Exception failed) {
-                LOG.warn("a part of the {} did not close cleanly", kind, failed);
+                LOG.warn("a component of the {} did not close cleanly", kind, failed);
             }
         }
     }

@@ -7,7 +7,7 @@ package dev.kelpfs.serving;
  */
 public record ServerSettings(String ip, Listeners listeners, SecuritySettings security) {
     public ServerSettings {
-        if (ip.isEmpty()) throw new IllegalArgumentException("a server needs an advertised host; give one with -ip");
+        if (ip.isEmpty()) throw new IllegalArgumentException("an advertised host is required; set one with -ip");
     }
 
     /** Settings without token keys and white list. */

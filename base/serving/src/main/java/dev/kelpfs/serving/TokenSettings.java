@@ -17,8 +17,7 @@ public record TokenSettings(String writeKey, int writeSeconds, String readKey, i
 
     public TokenSettings {
         if (writeSeconds < 0 || readSeconds < 0) {
-            throw new IllegalArgumentException("tokens cannot expire before they are given: expires_after_seconds is "
-                    + writeSeconds + " and " + readSeconds);
+            throw new IllegalArgumentException("expires_after_seconds must not be negative, got " + writeSeconds + " for writes and " + readSeconds + " for reads");
         }
     }
 

@@ -61,8 +61,7 @@ public final class TrustedProxies {
         }
         HEADERS.forEach(headers::remove);
         if (isReported.compareAndSet(false, true)) {
-            LOG.warn("{} sends headers of a proxy, such as X-Forwarded-For. They are ignored, because it is not named as a trusted one;"
-                    + " this is said once", peer.getHostAddress());
+            LOG.warn("ignoring forwarding headers such as X-Forwarded-For from {}, which is not a trusted proxy;" + " this warning is logged only once", peer.getHostAddress());
         }
     }
 

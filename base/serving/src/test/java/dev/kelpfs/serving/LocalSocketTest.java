@@ -69,7 +69,7 @@ class LocalSocketTest {
         Path socket = directory.resolve("s");
         try (Server server = start(socket, true)) {
             assertThat(get(socket)).startsWith("HTTP/1.1 200 ").endsWith("\"true\"");
-            assertThatThrownBy(() -> start(socket, true)).isInstanceOf(IOException.class).hasMessageContaining("another server does");
+            assertThatThrownBy(() -> start(socket, true)).isInstanceOf(IOException.class).hasMessageContaining("another server is listening");
             try (Server other = start(socket, false)) {
                 assertThat(other.address().httpPort()).isNotEqualTo(server.address().httpPort());
             }
@@ -81,7 +81,7 @@ class LocalSocketTest {
     @Test
     void onlyTheSocketOfADeadServerIsReplaced() throws IOException {
         Path file = Files.writeString(directory.resolve("file"), "precious");
-        assertThatThrownBy(() -> start(file, true)).isInstanceOf(IOException.class).hasMessageContaining("another file has this name");
+        assertThatThrownBy(() -> start(file, true)).isInstanceOf(IOException.class).hasMessageContaining("the path exists and is not a socket");
         assertThat(file).hasContent("precious");
 
         Path left = directory.resolve("left");
@@ -90,7 +90,7 @@ class LocalSocketTest {
         }
         assertThat(Files.exists(left)).isTrue();
         try (Server server = start(left, true)) {
-            assertThat(get(left)).as("of %s", server.address()).startsWith("HTTP/1.1 200 ");
+            assertThat(get(left)).as("server %s", server.address()).startsWith("HTTP/1.1 200 ");
         }
     }
 }

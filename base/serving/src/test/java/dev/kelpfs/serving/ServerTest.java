@@ -89,7 +89,7 @@ class ServerTest {
             server.onLeave(() -> events.add("left"));
             server.onReload(() -> events.add("reloaded"));
             server.listen();
-            server.addPart(() -> events.add("streams ended, answers " + get(server.address().httpPort(), "/healthz").statusCode()));
+            server.addPart(() -> events.add("streams ended, status " + get(server.address().httpPort(), "/healthz").statusCode()));
         });
     }
 
@@ -125,7 +125,7 @@ class ServerTest {
         assertThat(get(server.address().httpPort(), "/healthz").statusCode()).isEqualTo(200);
         server.close();
         server.close();
-        assertThat(events).containsExactly("reloaded", "left", "streams ended, answers 200", "store closed");
+        assertThat(events).containsExactly("reloaded", "left", "streams ended, status 200", "store closed");
         assertThatThrownBy(() -> get(server.address().httpPort(), "/healthz")).isInstanceOf(IOException.class);
     }
 
@@ -153,7 +153,7 @@ class ServerTest {
             assertThat(get(port, "/dir/status").statusCode()).isEqualTo(401);
             assertThat(get(port, "/cluster/status").body()).contains(".");
             assertThatThrownBy(() -> server.guardBy(SecuritySettings.OPEN.withWhiteList("nonsense"))).hasMessageContaining("nonsense");
-            assertThat(get(port, "/dir/status").statusCode()).as("as before").isEqualTo(401);
+            assertThat(get(port, "/dir/status").statusCode()).as("unchanged").isEqualTo(401);
         }
     }
 

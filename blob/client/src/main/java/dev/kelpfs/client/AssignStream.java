@@ -60,8 +60,8 @@ final class AssignStream implements AutoCloseable {
             if (given.getError().isEmpty()) return given;
             throw Status.RESOURCE_EXHAUSTED.withDescription(given.getError()).asRuntimeException();
         } catch (TimeoutException late) {
-            open.cancel("an answer took longer than " + limit.toMillis() + " ms");
-            throw Status.DEADLINE_EXCEEDED.withDescription("no answer for " + limit.toMillis() + " ms").asRuntimeException();
+            open.cancel("response timed out after " + limit.toMillis() + " ms");
+            throw Status.DEADLINE_EXCEEDED.withDescription("no response within " + limit.toMillis() + " ms").asRuntimeException();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw Status.ABORTED.withDescription("interrupted").withCause(interrupted).asRuntimeException();
@@ -114,7 +114,7 @@ final class AssignStream implements AutoCloseable {
             CompletableFuture<AssignResponse> answer = new CompletableFuture<>();
             if (waiting.size() >= MAX_WAITING) {
                 answer.completeExceptionally(
-                        Status.RESOURCE_EXHAUSTED.withDescription(MAX_WAITING + " questions wait").asRuntimeException());
+                        Status.RESOURCE_EXHAUSTED.withDescription(MAX_WAITING + " assign requests are already pending").asRuntimeException());
                 return answer;
             }
             if (sessionEnded || call == null) {
@@ -153,7 +153,7 @@ final class AssignStream implements AutoCloseable {
 
         @Override
         public void onCompleted() {
-            end(Status.CANCELLED.withDescription("the master ended the stream").asRuntimeException());
+            end(Status.CANCELLED.withDescription("the master closed the stream").asRuntimeException());
         }
 
         private void end(StatusRuntimeException reason) {

@@ -17,9 +17,9 @@ import java.util.List;
 public record Assignment(FileId first, long index, long count, List<Location> servers, String token, Placement placement) {
     public Assignment {
         servers = List.copyOf(servers);
-        if (servers.isEmpty()) throw new IllegalArgumentException("an assignment names at least one server");
+        if (servers.isEmpty()) throw new IllegalArgumentException("an assignment must have at least one server");
         if (index < 0 || index >= count) {
-            throw new IllegalArgumentException("index must be 0 to " + (count - 1) + ", got " + index);
+            throw new IllegalArgumentException("index must be between 0 and " + (count - 1) + ", got " + index);
         }
     }
 

@@ -117,7 +117,7 @@ final class BatchDeleter {
                         .getResultsList();
                 for (int i = 0; i < part.size(); i++) {
                     if (i < results.size()) addResult(part.get(i), results.get(i), server, verdicts);
-                    else verdicts.add(part.get(i), Verdict.FAILED, server.url() + " gave no answer for it");
+                    else verdicts.add(part.get(i), Verdict.FAILED, server.url() + " returned no result for this file");
                 }
             } catch (StatusRuntimeException failed) {
                 Status.Code code = failed.getStatus().getCode();
@@ -134,7 +134,7 @@ final class BatchDeleter {
             case NOT_FOUND -> verdicts.add(id, Verdict.MISSING, "");
             case HAS_CHUNKS -> verdicts.add(id, Verdict.ONE_BY_ONE, "");
             default -> verdicts.add(id, Verdict.FAILED,
-                    server.url() + " answered " + result.getStatus() + ": " + result.getError());
+                    server.url() + " returned " + result.getStatus() + ": " + result.getError());
         }
     }
 

@@ -78,7 +78,7 @@ final class BlockingReads {
 
     /** Blocking sockets do not notice an interrupt by themselves. */
     private static void requireNoInterrupt() throws InterruptedIOException {
-        if (Thread.currentThread().isInterrupted()) throw new InterruptedIOException("reading was interrupted");
+        if (Thread.currentThread().isInterrupted()) throw new InterruptedIOException("read was interrupted");
     }
 
     /**
@@ -109,9 +109,9 @@ final class BlockingReads {
         @Override
         public int read(byte[] to, int offset, int length) throws IOException {
             if (length == 0) return 0;
-            if (closed) throw new IOException("the answer was closed before it was read");
+            if (closed) throw new IOException("the response was closed before it was read");
             int count = receive(to, offset, length);
-            if (count < 0 && left > 0) throw new IOException("the response is incomplete: " + left + " bytes are missing");
+            if (count < 0 && left > 0) throw new IOException("the response is truncated: " + left + " bytes missing");
             if (count > 0 && left >= 0) left -= count;
             return count;
         }
@@ -126,7 +126,7 @@ final class BlockingReads {
                     waited = waited.plus(socketTimeout);
                     // Without a length the body comes in HTTP chunks, whose reader gives up after a timeout.
                     boolean isOver = left < 0 || waited.compareTo(pause) >= 0;
-                    if (isOver) throw new IOException("no data was received for " + waited.toMillis() + " ms", silent);
+                    if (isOver) throw new IOException("no data received for " + waited.toMillis() + " ms", silent);
                 }
             }
         }

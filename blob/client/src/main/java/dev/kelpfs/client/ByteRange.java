@@ -13,13 +13,13 @@ public record ByteRange(String header) {
 
     /** {@code bytes} bytes from an offset on; fewer if the file ends before. */
     public static ByteRange of(long offset, long bytes) {
-        if (bytes <= 0) throw new IllegalArgumentException("a range has at least one byte, got " + bytes);
+        if (bytes <= 0) throw new IllegalArgumentException("range length must be at least 1, got " + bytes);
         return new ByteRange(checked(offset) + "-" + (Math.addExact(offset, bytes) - 1));
     }
 
     /** The last {@code bytes} bytes; the whole file if it is shorter. */
     public static ByteRange last(long bytes) {
-        if (bytes <= 0) throw new IllegalArgumentException("a range has at least one byte, got " + bytes);
+        if (bytes <= 0) throw new IllegalArgumentException("range length must be at least 1, got " + bytes);
         return new ByteRange("-" + bytes);
     }
 
@@ -35,7 +35,7 @@ public record ByteRange(String header) {
     }
 
     private static long checked(long offset) {
-        if (offset < 0) throw new IllegalArgumentException("an offset must not be negative, got " + offset);
+        if (offset < 0) throw new IllegalArgumentException("offset must not be negative, got " + offset);
         return offset;
     }
 }

@@ -58,8 +58,7 @@ final class ChunkedUpload {
         try {
             long bytes = storeChunks(file, begun, rest, expectedBytes);
             if (expectedBytes >= 0 && bytes != expectedBytes) {
-                throw new KelpException("the content has ended after " + bytes + " bytes, expected " + expectedBytes
-                        + "; it must not change while it is stored");
+                throw new KelpException("the content ended after " + bytes + " bytes, expected " + expectedBytes + "; it must not change during the upload");
             }
             ChunkManifest manifest = ChunkManifest.of(file.name(), file.mime(), stored());
             StoredFile whole = lastStep.store(new Piece(file, new Content.InMemory(manifest.json()), true));
@@ -109,7 +108,7 @@ final class ChunkedUpload {
             failure.compareAndSet(null, failed);
             return null;
         } catch (RuntimeException bug) {
-            failure.compareAndSet(null, new KelpException("a chunk could not be stored: " + bug, bug));
+            failure.compareAndSet(null, new KelpException("failed to store a chunk: " + bug, bug));
             return null;
         } finally {
             room.release();

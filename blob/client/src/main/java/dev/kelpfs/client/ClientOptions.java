@@ -30,7 +30,7 @@ public record ClientOptions(
         public Chunks {
             if (bytes < 0) throw new IllegalArgumentException("chunk bytes must not be negative, got " + bytes);
             if (parallel < 1 || parallel > MAX_PARALLEL) {
-                throw new IllegalArgumentException("parallel chunks must be 1 to " + MAX_PARALLEL + ", got " + parallel);
+                throw new IllegalArgumentException("parallel chunks must be between 1 and " + MAX_PARALLEL + ", got " + parallel);
             }
         }
     }
@@ -62,9 +62,9 @@ public record ClientOptions(
 
     public ClientOptions {
         masters = List.copyOf(masters);
-        if (masters.isEmpty()) throw new IllegalArgumentException("a client needs the address of at least one master");
+        if (masters.isEmpty()) throw new IllegalArgumentException("at least one master address is required");
         if (retryTimeout.isNegative() || requestTimeout.isNegative() || requestTimeout.isZero()) {
-            throw new IllegalArgumentException("times must not be negative: " + retryTimeout + ", " + requestTimeout);
+            throw new IllegalArgumentException("retry timeout must not be negative and request timeout must be positive, got " + retryTimeout + " and " + requestTimeout);
         }
     }
 

@@ -61,13 +61,13 @@ public final class ClusterReadiness implements Supplier<Optional<String>> {
     @GuardedBy("this")
     private Optional<String> check() {
         try {
-            volumeServers = masters.ask("list of volume servers", master -> master.volumeList(VolumeListRequest.getDefaultInstance()))
+            volumeServers = masters.ask("listing volume servers", master -> master.volumeList(VolumeListRequest.getDefaultInstance()))
                     .getTopologyInfo().getDataCenterInfosList().stream().map(DataCenterInfo::getRackInfosList).flatMap(List::stream)
                     .map(RackInfo::getDataNodeInfosList).flatMap(List::stream).map(ClusterReadiness::address).toList();
             return volumeServers.isEmpty() ? Optional.of("no volume server is connected to the masters") : Optional.empty();
         } catch (KelpException silent) {
             boolean canRead = volumeServers.stream().limit(MOST_ASKED).anyMatch(this::responds);
-            return canRead ? Optional.empty() : Optional.of("neither a master nor a volume server answers");
+            return canRead ? Optional.empty() : Optional.of("no master or volume server is responding");
         }
     }
 

@@ -123,7 +123,7 @@ final class FileDownloads {
         }
         if (failures.isEmpty() && !read.isWithoutMaster) return Optional.empty();
         if (failures.isEmpty()) {
-            throw KelpException.unavailable("no known server has " + read.id + ", and no master says where else it may be");
+            throw KelpException.unavailable(read.id + " was not found on any known server, and no master is available to look up other locations");
         }
         KelpException last = failures.get(failures.size() - 1);
         failures.subList(0, failures.size() - 1).forEach(last::addSuppressed);

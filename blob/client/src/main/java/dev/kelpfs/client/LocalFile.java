@@ -21,7 +21,7 @@ record LocalFile(Path path, long bytes, Instant modified) implements Content.Rep
             if (Files.isDirectory(path)) throw new KelpException(path + " is a directory, expected a file");
             return new LocalFile(path, Files.size(path), Files.getLastModifiedTime(path).toInstant());
         } catch (NoSuchFileException missing) {
-            throw new KelpException("there is no file " + path, missing);
+            throw new KelpException("no such file: " + path, missing);
         } catch (KelpException known) {
             throw known;
         } catch (IOException unreadable) {

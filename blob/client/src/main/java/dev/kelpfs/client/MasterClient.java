@@ -104,7 +104,7 @@ final class MasterClient implements AutoCloseable {
                 .build();
         AssignResponse answer = ask("assign", (master, limit) -> assign(master, request, limit));
         String error = answer.getError();
-        if (!error.isEmpty()) throw KelpException.refused("assign refused: " + error, null, ErrorCode.of(null, error, List.of()), error);
+        if (!error.isEmpty()) throw KelpException.refused("assign rejected: " + error, null, ErrorCode.of(null, error, List.of()), error);
         List<Location> servers = new ArrayList<>();
         servers.add(Location.of(answer.getLocation()));
         answer.getReplicasList().forEach(replica -> servers.add(Location.of(replica)));
@@ -113,7 +113,7 @@ final class MasterClient implements AutoCloseable {
     }
 
     ClusterSettings settings() throws KelpException {
-        GetMasterConfigurationResponse answer = ask("asking for the settings", (master, limit) -> stub(master, limit)
+        GetMasterConfigurationResponse answer = ask("settings request", (master, limit) -> stub(master, limit)
                 .getMasterConfiguration(GetMasterConfigurationRequest.getDefaultInstance()));
         return new ClusterSettings(
                 answer.getDefaultReplication(), Integer.toUnsignedLong(answer.getVolumeSizeLimitMB()), answer.getLeader());
@@ -168,7 +168,7 @@ final class MasterClient implements AutoCloseable {
 
     /** The names that filers have served; empty if the masters remember none. */
     List<KnownNames> filers() throws KelpException {
-        return ask("list of known filers", (master, limit) -> {
+        return ask("listing known filers", (master, limit) -> {
             try {
                 ClusterHealth health = MastersGrpc.newBlockingStub(channels.to(master))
                         .withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS).health(HealthRequest.getDefaultInstance());
@@ -200,8 +200,7 @@ final class MasterClient implements AutoCloseable {
                 unreachedNanos = options.ticker().nanos();
             }
         }
-        throw KelpException.unavailable("changing " + id + " needs a token; only masters give them, and none of " + options.masters()
-                + " could be reached from here within the last minute");
+        throw KelpException.unavailable("modifying " + id + " requires a token from a master, but none of " + options.masters() + " was reachable from this client in the last minute");
     }
 
     /** HTTP addresses of the masters, {@code host:port}; the leader or the one that answered last comes first. */
@@ -299,7 +298,7 @@ final class MasterClient implements AutoCloseable {
     }
 
     private KelpException unanswered(String what, Duration patience, @Nullable StatusRuntimeException last) {
-        String reason = last == null ? "no master to ask" : GrpcStatusText.of(last.getStatus());
+        String reason = last == null ? "no master available" : GrpcStatusText.of(last.getStatus());
         return new KelpException(what + " failed on every master of " + options.masters() + " for " + patience.toSeconds()
                 + " s, last with: " + reason + "; check that a master runs there and can be reached",
                 last, KelpException.Reason.UNAVAILABLE);
@@ -325,6 +324,6 @@ final class MasterClient implements AutoCloseable {
     private static KelpException failure(String what, ServerAddress master, StatusRuntimeException failed) {
         String reason = failed.getStatus().getDescription();
         String said = reason == null ? failed.getStatus().getCode().toString() : reason;
-        return KelpException.refused(what + " refused by master " + master + ": " + said, failed, ErrorCode.of(failed), said);
+        return KelpException.refused(what + " rejected by master " + master + ": " + said, failed, ErrorCode.of(failed), said);
     }
 }

@@ -194,7 +194,7 @@ final class MasterFollower implements AutoCloseable {
 
         void cancel() {
             ClientCallStreamObserver<KeepConnectedRequest> open = call;
-            if (open != null) open.cancel("going elsewhere", null);
+            if (open != null) open.cancel("switching masters", null);
         }
 
         @Override

@@ -85,7 +85,7 @@ public final class NewFile {
      */
     public NewFile with(String pairName, String value) {
         if (!pairName.matches("[A-Za-z0-9-]+")) {
-            throw new IllegalArgumentException("a pair's name has letters, digits and dashes, got \"" + pairName + "\"");
+            throw new IllegalArgumentException("pair name must contain only letters, digits and dashes, got \"" + pairName + "\"");
         }
         if (!value.chars().allMatch(c -> c >= ' ' && c < 0x7f)) {
             throw new IllegalArgumentException("the value of " + pairName + " must be printable ASCII");

@@ -139,19 +139,19 @@ final class ReadTimeoutInputStream extends InputStream implements BodySubscriber
             List<ByteBuffer> buffers = arrived.poll(timeout.toMillis(), TimeUnit.MILLISECONDS);
             if (buffers != null) return buffers;
             close();
-            failure = new IOException("no data was received for " + timeout.toMillis() + " ms");
+            failure = new IOException("no data received for " + timeout.toMillis() + " ms");
             return END;
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             close();
-            throw new IOException("reading was interrupted", interrupted);
+            throw new IOException("read was interrupted", interrupted);
         }
     }
 
     private boolean endOrFailure() throws IOException {
         Throwable thrown = failure;
-        if (thrown != null) throw new IOException("the response is incomplete: " + thrown.getMessage(), thrown);
-        if (isClosed()) throw new IOException("the answer was closed before it was read");
+        if (thrown != null) throw new IOException("the response is truncated: " + thrown.getMessage(), thrown);
+        if (isClosed()) throw new IOException("the response was closed before it was read");
         return false;
     }
 

@@ -102,7 +102,7 @@ final class ResumableInputStream extends InputStream {
         boolean same = startsThere && rest.etag().equals(etag);
         if (!same) {
             rest.close();
-            broken.addSuppressed(new KelpException("another server has another content"));
+            broken.addSuppressed(new KelpException("the other replica has different content"));
             throw broken;
         }
         in = rest.body();
@@ -121,12 +121,12 @@ final class ResumableInputStream extends InputStream {
                 resume(broken);
                 return;
             }
-            if (count == 0) throw new IOException("another server has only " + (position - left) + " bytes of the file");
+            if (count == 0) throw new IOException("the other replica has only " + (position - left) + " bytes of the file");
             again.update(piece, 0, count);
             left -= count;
         }
         if (again.getValue() != before.getValue()) {
-            throw new IOException("the server that broke off had sent damaged data; read the file again");
+            throw new IOException("the server that aborted the transfer had sent corrupt data; read the file again");
         }
     }
 }

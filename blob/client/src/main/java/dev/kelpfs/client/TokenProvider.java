@@ -87,16 +87,16 @@ final class TokenProvider {
                         http.get().send(HttpRequest.newBuilder(lookUp).timeout(limit).build(), BodyHandlers.discarding());
                 String header = answer.headers().firstValue("Authorization").orElse("");
                 if (answer.statusCode() == 200) return header.startsWith(SCHEME) ? header.substring(SCHEME.length()) : "";
-                last = new IOException(lookUp + " answered " + answer.statusCode());
+                last = new IOException(lookUp + " returned " + answer.statusCode());
                 if (answer.statusCode() == TOO_MANY_REQUESTS || answer.statusCode() == UNAVAILABLE) overload = answer.statusCode();
             } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
-                throw new KelpException("asking for a token to read " + id + " was interrupted", interrupted);
+                throw new KelpException("read token request for " + id + " was interrupted", interrupted);
             } catch (IOException failed) {
                 last = failed;
             }
         }
-        String reason = "no master gave a token to read " + id + ": " + last;
+        String reason = "no master issued a read token for " + id + ": " + last;
         throw overload == 0 ? new KelpException(reason, last, KelpException.Reason.UNAVAILABLE) : new KelpException(reason, overload);
     }
 }

@@ -138,7 +138,7 @@ final class VolumeLocations {
             Thread.currentThread().interrupt();
             throw new KelpException("lookup of " + volume + " was interrupted", interrupted);
         }
-        throw KelpException.unavailable("lookup of " + volume + ": no master has answered in time; check that one runs and can be reached");
+        throw KelpException.unavailable("lookup of " + volume + " timed out; check that a master is running and reachable");
     }
 
     /** Shuffles the servers to spread the load; those in the client's data center come first. */

@@ -51,10 +51,9 @@ final class VolumeServerClient {
             try (InputStream in = body) {
                 reason = new String(in.readNBytes(MAX_REASON_BYTES), StandardCharsets.UTF_8).strip();
             } catch (IOException cut) {
-                reason = "(the reason broke off: " + cut.getMessage() + ")";
+                reason = "(error message truncated: " + cut.getMessage() + ")";
             }
-            return new KelpException(request.method() + " " + request.uri() + " answered " + status
-                    + (reason.isEmpty() ? "" : ": " + reason), status);
+            return new KelpException(request.method() + " " + request.uri() + " returned " + status + (reason.isEmpty() ? "" : ": " + reason), status);
         }
 
         /** Reads a short rest of the body, so that the connection can be reused. */

@@ -42,10 +42,10 @@ class BatchDeleterTest {
         assertThat(outcomes.subList(0, 4)).containsExactly(new DeleteOutcome.Deleted(small), new DeleteOutcome.Missing(missing),
                 new DeleteOutcome.Deleted(large), new DeleteOutcome.Missing(nowhere));
         assertThat(outcomes.get(4)).isInstanceOfSatisfying(DeleteOutcome.Failed.class,
-                failed -> assertThat(failed.reason()).contains("answered 500: told to fail"));
+                failed -> assertThat(failed.reason()).contains("returned 500: injected failure"));
         assertThat(cluster.batchDeleted).containsExactlyInAnyOrder(
                 small + " at " + cluster.server(0).url(), small + " at " + cluster.server(1).url());
-        assertThat(cluster.requests).as("a file with chunks is deleted by its server").contains("DELETE /" + large);
+        assertThat(cluster.requests).as("a chunked file is deleted over HTTP by its server").contains("DELETE /" + large);
     }
 
     @Test
@@ -55,7 +55,7 @@ class BatchDeleterTest {
 
         assertThat(client.deleteAll(ids)).hasSize(2500).allMatch(DeleteOutcome.Missing.class::isInstance);
         assertThat(cluster.requests.stream().filter("BatchDelete of 1000"::equals)).hasSize(4);
-        assertThat(cluster.master.lookUps).as("one question for all files of a volume").hasValue(1);
+        assertThat(cluster.master.lookUps).as("one lookup for all files in a volume").hasValue(1);
     }
 
     @Test
@@ -71,8 +71,8 @@ class BatchDeleterTest {
     void filesOfAVolumeWhoseServersAreAllAwayAreNotMissing() throws IOException {
         FileId away = FileId.parse("5,01637037d6");
         assertThat(client.deleteAll(List.of(away))).singleElement().isInstanceOfSatisfying(DeleteOutcome.Failed.class,
-                failed -> assertThat(failed.reason()).contains("volume id 5 is on 10.0.0.9:8080"));
-        assertThatThrownBy(() -> client.delete(away)).isInstanceOf(KelpException.class).hasMessageContaining("none of these is connected");
-        assertThatThrownBy(() -> client.info(away)).isInstanceOf(KelpException.class).hasMessageContaining("none of these is connected");
+                failed -> assertThat(failed.reason()).contains("volume id 5 is only on disconnected servers (10.0.0.9:8080)"));
+        assertThatThrownBy(() -> client.delete(away)).isInstanceOf(KelpException.class).hasMessageContaining("only on disconnected servers");
+        assertThatThrownBy(() -> client.info(away)).isInstanceOf(KelpException.class).hasMessageContaining("only on disconnected servers");
     }
 }

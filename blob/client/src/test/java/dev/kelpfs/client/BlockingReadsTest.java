@@ -118,9 +118,9 @@ class BlockingReadsTest {
         Duration pause = Duration.ofSeconds(3);
         assertThat(new BlockingReads.Body(after(2), 1, second, pause).read(new byte[1])).isEqualTo(1);
         assertThatThrownBy(() -> new BlockingReads.Body(after(3), 1, second, pause).read(new byte[1]))
-                .hasMessageContaining("no data was received for 3000 ms");
+                .hasMessageContaining("no data received for 3000 ms");
         assertThatThrownBy(() -> new BlockingReads.Body(after(1), -1, second, pause).read(new byte[1]))
-                .hasMessageContaining("no data was received for 1000 ms");
+                .hasMessageContaining("no data received for 1000 ms");
     }
 
     /** As small reads do, also in a program that wants none for its own connections. */

@@ -68,7 +68,7 @@ class BusyServerTest {
         try (KelpClient client = KelpClient.connect(options)) {
             for (int outage = 0; outage < 2; outage++) {
                 cluster.master.failures.addAll(Collections.nCopies(100, Status.UNAVAILABLE));
-                assertThat(triesOfAFailure(client)).as("the master may be back soon").isGreaterThan(1);
+                assertThat(triesOfAFailure(client)).as("the master may recover soon").isGreaterThan(1);
                 assertThat(triesOfAFailure(client)).isEqualTo(1);
                 cluster.master.failures.clear();
                 client.assign(Placement.DEFAULT, 1);
@@ -111,7 +111,7 @@ class BusyServerTest {
         try (KelpClient client = KelpClient.connect(hurried)) {
             StoredFile stored = client.put(NewFile.of(HELLO), Placement.DEFAULT);
             cluster.failures.addAll(Collections.nCopies(100, 503));
-            assertThatThrownBy(() -> client.delete(stored.id())).hasMessageContaining("answered 503");
+            assertThatThrownBy(() -> client.delete(stored.id())).hasMessageContaining("returned 503");
             assertThat(cluster.failures).isNotEmpty();
             assertThat(cluster.files).hasSize(1);
         }
@@ -123,7 +123,7 @@ class BusyServerTest {
         try (KelpClient client = KelpClient.connect(hurried)) {
             StoredFile stored = client.put(NewFile.of(HELLO), Placement.DEFAULT);
             cluster.failures.addAll(Collections.nCopies(100, 503));
-            assertThatThrownBy(() -> client.get(stored.id())).hasMessageContaining("answered 503");
+            assertThatThrownBy(() -> client.get(stored.id())).hasMessageContaining("returned 503");
             assertThat(cluster.failures).isNotEmpty();
         }
     }

@@ -115,11 +115,11 @@ class ChunksTest {
         NewFile file = NewFile.of(path);
         Files.write(path, new byte[CHUNK]);
 
-        assertThatThrownBy(() -> client.put(file, Placement.DEFAULT)).hasMessageContaining("has ended after 1000 bytes");
+        assertThatThrownBy(() -> client.put(file, Placement.DEFAULT)).hasMessageContaining("ended after 1000 bytes");
         assertThat(cluster.batchDeleted).hasSize(1);
 
         Files.write(path, new Seed(5).bytes(10 * CHUNK));
-        assertThat(client.put(file, Placement.DEFAULT).bytes()).as("what is appended is not read").isEqualTo(content.length);
+        assertThat(client.put(file, Placement.DEFAULT).bytes()).as("appended data is not read").isEqualTo(content.length);
     }
 
     private void assertIsWhole(FileId id, String name) throws IOException {

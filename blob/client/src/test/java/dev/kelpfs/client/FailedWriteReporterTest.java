@@ -44,10 +44,10 @@ class FailedWriteReporterTest {
         cluster.server(0).stop();
         failToStore();
         failToStore();
-        Await.until("it is reported", Await.LONGEST, () -> !cluster.reported.isEmpty());
+        Await.until("the server is reported", Await.LONGEST, () -> !cluster.reported.isEmpty());
         nanos.addAndGet(Duration.ofSeconds(1).toNanos());
         failToStore();
-        Await.until("a second later it is reported again", Await.LONGEST, () -> cluster.reported.size() == 2);
+        Await.until("the server is reported again a second later", Await.LONGEST, () -> cluster.reported.size() == 2);
         assertThat(cluster.reported).containsOnly(cluster.server(0).url());
     }
 
@@ -67,13 +67,13 @@ class FailedWriteReporterTest {
         cluster.takesReports = false;
         cluster.server(0).stop();
         failToStore();
-        Await.until("it is told", Await.LONGEST, () -> !cluster.reported.isEmpty());
+        Await.until("the master receives a report", Await.LONGEST, () -> !cluster.reported.isEmpty());
         for (int i = 0; i < ROUNDS; i++) {
             nanos.addAndGet(Duration.ofSeconds(2).toNanos());
             failToStore();
         }
         // When the master has closed, it has received all reports.
         cluster.stopMaster();
-        assertThat(cluster.reported).as("and is left in peace when its answer is there").hasSizeLessThan(ROUNDS);
+        assertThat(cluster.reported).as("reporting stops after the UNIMPLEMENTED response").hasSizeLessThan(ROUNDS);
     }
 }

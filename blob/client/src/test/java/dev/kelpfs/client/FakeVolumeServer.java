@@ -87,7 +87,7 @@ final class FakeVolumeServer implements AutoCloseable {
             byte[] body = exchange.getRequestBody().readAllBytes();
             Integer failure = cluster.failures.poll();
             if (failure != null) {
-                respond(exchange, failure, "told to fail".getBytes(StandardCharsets.UTF_8));
+                respond(exchange, failure, "injected failure".getBytes(StandardCharsets.UTF_8));
                 return;
             }
             String brought = exchange.getRequestHeaders().getFirst("Authorization");
@@ -190,7 +190,7 @@ final class FakeVolumeServer implements AutoCloseable {
             DeleteResult.Builder result = DeleteResult.newBuilder().setFileId(id);
             if (file == null) return result.setStatus(404).setError("not found").build();
             if (file.query().contains("cm=true")) return result.setStatus(406).setError("ChunkManifest").build();
-            if (id.endsWith("00000bad")) return result.setStatus(500).setError("told to fail").build();
+            if (id.endsWith("00000bad")) return result.setStatus(500).setError("injected failure").build();
             // Real servers do not forward a batch delete, so each one deletes only its own copy.
             cluster.batchDeleted.add(id + " at " + url());
             return result.setStatus(202).build();

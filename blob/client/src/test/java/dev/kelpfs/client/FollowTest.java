@@ -47,11 +47,11 @@ class FollowTest {
         assertThat(urls(map, 3)).containsExactly("a:1", "b:1");
 
         map.begin();
-        assertThat(urls(map, 3)).as("readable until told anew").containsExactly("a:1", "b:1");
+        assertThat(urls(map, 3)).as("still readable until the new stream reports it").containsExactly("a:1", "b:1");
         map.apply(at("c:1").addNewVids(3).build());
         assertThat(urls(map, 3)).containsExactly("c:1");
         for (int i = 0; i < 5; i++) map.begin();
-        assertThat(urls(map, 4)).as("told six streams ago").isEmpty();
+        assertThat(urls(map, 4)).as("last reported six streams ago").isEmpty();
     }
 
     @Test
@@ -64,7 +64,7 @@ class FollowTest {
         assertThat(urls(map, 4)).containsExactly("a:1");
         map.complete();
         assertThat(urls(map, 3)).containsExactly("b:1");
-        assertThat(urls(map, 4)).as("a volume that is gone").isEmpty();
+        assertThat(urls(map, 4)).as("a volume that no longer exists").isEmpty();
         assertThat(urls(map, 5)).isEmpty();
     }
 
@@ -78,19 +78,19 @@ class FollowTest {
             ClientOptions options = new ClientOptions(
                     told.masters(), told.retryTimeout(), told.requestTimeout(), told.chunks(), told.habits(), nanos::get);
             try (ClusterVolumeMap map = ClusterVolumeMap.follow(options, "mirror", "127.0.0.1:1", channels)) {
-                Await.until("what the leader says is known", LIMIT, () -> map.known(THREE).size() == 1);
+                Await.until("the leader's locations arrive", LIMIT, () -> map.known(THREE).size() == 1);
                 assertThat(map.leader()).contains(cluster.masterAddress());
-                assertThat(map.isComplete()).as("this one does not say where its picture ends").isFalse();
-                Await.until("it is among the followers", LIMIT, () -> cluster.master.followerCount() > 0);
+                assertThat(map.isComplete()).as("the leader has not marked the end of its snapshot").isFalse();
+                Await.until("the client is registered as a follower", LIMIT, () -> cluster.master.followerCount() > 0);
                 cluster.master.send(KeepConnectedResponse.getDefaultInstance());
-                Await.until("it does say so", LIMIT, map::isComplete);
+                Await.until("the end of the snapshot arrives", LIMIT, map::isComplete);
                 assertThat(map.volumes()).isEqualTo(1);
                 ClusterVolumeMap.LookupResult answer = map.ask(List.of(THREE, new VolumeId(5), new VolumeId(7)));
                 assertThat(answer.found().keySet()).containsExactly(THREE);
                 assertThat(answer.away().keySet()).containsExactly(new VolumeId(5));
 
                 cluster.stopMaster();
-                Await.until("no leader is followed", LIMIT, () -> map.leader().isEmpty());
+                Await.until("the leader is lost", LIMIT, () -> map.leader().isEmpty());
                 assertThat(map.known(THREE)).hasSize(1);
                 assertThat(map.isComplete()).isTrue();
                 assertThatThrownBy(() -> map.ask(List.of(new VolumeId(7)))).isInstanceOf(KelpException.class);
@@ -132,9 +132,9 @@ class FollowTest {
         map.apply(at("a:1").addDeletedVids(3).build());
         assertThat(urls(map, 3)).containsExactly("b:1");
         map.apply(at("b:1").addNewVids(3).addDeletedVids(3).build());
-        assertThat(urls(map, 3)).as("new and gone in one message is there").containsExactly("b:1");
+        assertThat(urls(map, 3)).as("added and deleted in one message counts as present").containsExactly("b:1");
         map.apply(at("c:1").addNewEcVids(3).build());
-        assertThat(urls(map, 3)).as("of one stream the volume wins over its shards").containsExactly("b:1");
+        assertThat(urls(map, 3)).as("within one stream, the volume takes precedence over its shards").containsExactly("b:1");
         map.apply(at("b:1").addDeletedVids(3).build());
         assertThat(urls(map, 3)).containsExactly("c:1");
         map.forget(THREE, map.find(THREE));
@@ -148,7 +148,7 @@ class FollowTest {
         for (int i = 0; i < 100; i++) map.apply(at("a:1").addNewVids(i).build());
         assertThat(map.size()).isEqualTo(10);
         map.apply(at("b:1").addNewVids(0).build());
-        assertThat(urls(map, 0)).as("what is known is kept up to date").containsExactly("a:1", "b:1");
+        assertThat(urls(map, 0)).as("existing entries are still updated").containsExactly("a:1", "b:1");
     }
 
     @Test
@@ -174,7 +174,7 @@ class FollowTest {
         List<Integer> wanted = List.of(1, 3);
         List<Integer> asked = List.of();
         for (int attempt = 0; attempt < 3 && !asked.equals(wanted); attempt++) asked = assignWhileTheLeaderHangs();
-        assertThat(asked).as("calls to the one that hangs, which is then doubted, stream or not, and to the other one").isEqualTo(wanted);
+        assertThat(asked).as("calls to the hung master, which is then suspect even with an open stream, and to the healthy one").isEqualTo(wanted);
     }
 
     /** @return how often the leader and the other master were asked */
@@ -183,11 +183,11 @@ class FollowTest {
                 FakeCluster healthy = new FakeCluster(1);
                 KelpClient kelp = KelpClient.connect(ClientOptions.of(paused.masterAddress(), healthy.masterAddress()))) {
             kelp.locate(THREE);
-            Await.until("the first one is followed", LIMIT, () -> paused.master.followerCount() == 1);
+            Await.until("the client follows the first master", LIMIT, () -> paused.master.followerCount() == 1);
             paused.master.hangs = true;
             for (int i = 0; i < 3; i++) kelp.assign(Placement.DEFAULT, 1);
             List<Integer> asked = List.of(paused.master.assigns.size(), healthy.master.assigns.size());
-            Await.until("the other one is followed", LIMIT, () -> healthy.master.followerCount() == 1);
+            Await.until("the client follows the other master", LIMIT, () -> healthy.master.followerCount() == 1);
             return asked;
         }
     }
@@ -198,9 +198,9 @@ class FollowTest {
                 KelpClient client = KelpClient.connect(ClientOptions.of(cluster.masterAddress()))) {
             FileId id = client.put(NewFile.of(new byte[1]), Placement.DEFAULT).id();
             client.get(id).orElseThrow().readAll();
-            Await.until("the client follows", LIMIT, () -> cluster.master.followerCount() == 1);
+            Await.until("the client follows the master", LIMIT, () -> cluster.master.followerCount() == 1);
             // Again and again: on a busy machine, the client may have given up this stream for another one.
-            Await.until("both changes have come", LIMIT, () -> {
+            Await.until("both changes arrive", LIMIT, () -> {
                 cluster.master.announce(cluster.master.at(1).addDeletedVids(3));
                 cluster.master.announce(cluster.master.at(0).addNewVids(8));
                 return client.locate(new VolumeId(8)).size() == 1;
@@ -244,9 +244,9 @@ class FollowTest {
             follower.master.leader = leading.masterAddress().withBothPorts();
             try (KelpClient client = KelpClient.connect(ClientOptions.of(follower.masterAddress()))) {
                 client.locate(THREE);
-                Await.until("the leader is followed", LIMIT, () -> leading.master.followerCount() == 1);
+                Await.until("the client follows the leader", LIMIT, () -> leading.master.followerCount() == 1);
             }
-            Await.until("the stream ends with the client", LIMIT, () -> leading.master.followerCount() == 0);
+            Await.until("the stream closes with the client", LIMIT, () -> leading.master.followerCount() == 0);
         }
     }
 
@@ -272,9 +272,9 @@ class FollowTest {
         try (FakeCluster first = new FakeCluster(1); FakeCluster second = new FakeCluster(1);
                 KelpClient client = KelpClient.connect(ClientOptions.of(first.masterAddress(), second.masterAddress()))) {
             client.locate(THREE);
-            Await.until("the first is followed", LIMIT, () -> first.master.followerCount() == 1);
+            Await.until("the client follows the first master", LIMIT, () -> first.master.followerCount() == 1);
             first.stopMaster();
-            Await.until("the second is followed", LIMIT, () -> second.master.followerCount() == 1);
+            Await.until("the client follows the second master", LIMIT, () -> second.master.followerCount() == 1);
             assertThat(client.assign(Placement.DEFAULT, 1).servers().get(0).url()).isEqualTo(second.server(0).url());
         }
     }

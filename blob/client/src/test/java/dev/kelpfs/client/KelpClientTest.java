@@ -99,7 +99,7 @@ class KelpClientTest {
         assertThat(stored(stored.id()).partHead()).contains("filename=\"notes.txt\"");
         assertThat(stored(stored.id()).query()).startsWith("ts=");
         assertThat(stored(client.put(NewFile.of(empty), Placement.DEFAULT).id()).content()).isEmpty();
-        assertThatThrownBy(() -> NewFile.of(directory.resolve("missing"))).hasMessageContaining("there is no file");
+        assertThatThrownBy(() -> NewFile.of(directory.resolve("missing"))).hasMessageContaining("no such file");
         assertThatThrownBy(() -> NewFile.of(directory)).hasMessageContaining("is a directory, expected a file");
     }
 
@@ -117,7 +117,7 @@ class KelpClientTest {
         assertThat(asked.getDataCenter() + asked.getRack()).isEqualTo("dc1r1");
         assertThat(asked.getCount()).isEqualTo(3);
         assertThat(place.at(2).id()).isEqualTo(FileId.parse("3,01637037d6_2"));
-        assertThatThrownBy(() -> place.at(3)).hasMessageContaining("0 to 2");
+        assertThatThrownBy(() -> place.at(3)).hasMessageContaining("between 0 and 2");
     }
 
     @Test
@@ -153,7 +153,7 @@ class KelpClientTest {
     void anUploadThatIsRefusedIsNotTriedAgain() {
         cluster.failures.add(400);
 
-        assertThatThrownBy(() -> client.put(HELLO, Placement.DEFAULT)).hasMessageContaining("answered 400: told to fail")
+        assertThatThrownBy(() -> client.put(HELLO, Placement.DEFAULT)).hasMessageContaining("returned 400: injected failure")
                 .isInstanceOfSatisfying(KelpException.class, refused -> assertThat(refused.httpStatus()).hasValue(400));
         assertThat(cluster.requests).hasSize(1);
     }
@@ -162,8 +162,8 @@ class KelpClientTest {
     void anUploadThatAlwaysFailsEnds() {
         for (int i = 0; i < 100; i++) cluster.failures.add(503);
 
-        assertThatThrownBy(() -> client.put(HELLO, Placement.DEFAULT)).hasMessageContaining("answered 503");
-        assertThat(cluster.master.assigns).as("a new id for each try").hasSize(5);
+        assertThatThrownBy(() -> client.put(HELLO, Placement.DEFAULT)).hasMessageContaining("returned 503");
+        assertThat(cluster.master.assigns).as("a new id for each attempt").hasSize(5);
     }
 
     @Test
@@ -194,7 +194,7 @@ class KelpClientTest {
         StoredFile stored = client.put(NewFile.of(new byte[100_000]), Placement.DEFAULT);
         cluster.damagesBeforeCut = true;
         cluster.cuts.add(90_000);
-        assertThatThrownBy(() -> client.get(stored.id()).orElseThrow().readAll()).hasStackTraceContaining("damaged");
+        assertThatThrownBy(() -> client.get(stored.id()).orElseThrow().readAll()).hasStackTraceContaining("corrupt");
         assertThat(client.get(stored.id()).orElseThrow().readAll()).isEqualTo(new byte[100_000]);
     }
 
@@ -243,7 +243,7 @@ class KelpClientTest {
         StoredFile stored = client.put(HELLO, Placement.DEFAULT);
         cluster.failures.addAll(List.of(500, 500, 500, 500));
 
-        assertThatThrownBy(() -> client.get(stored.id())).hasMessageContaining("answered 500: told to fail");
+        assertThatThrownBy(() -> client.get(stored.id())).hasMessageContaining("returned 500: injected failure");
     }
 
     @Test
@@ -253,7 +253,7 @@ class KelpClientTest {
 
         assertThat(client.delete(stored.id())).isTrue();
         assertThat(cluster.requests.stream().filter(request -> request.startsWith("DELETE")))
-                .as("after a failure it is not enough that one server has none").hasSize(4);
+                .as("after a failure, a 404 from one server is not enough").hasSize(4);
     }
 
     @Test
@@ -271,7 +271,7 @@ class KelpClientTest {
         assertThat(client.get(id).orElseThrow().readAll()).hasSize(5);
         assertThat(client.delete(id)).isTrue();
 
-        assertThat(cluster.requests).as("one refusal for reads, one for deletes").hasSize(1 + 3 + 2);
+        assertThat(cluster.requests).as("one rejection for reads, one for deletes").hasSize(1 + 3 + 2);
     }
 
     @Test
@@ -284,7 +284,7 @@ class KelpClientTest {
 
         cluster.master.writeToken = "of another cluster";
         cluster.token = "third";
-        assertThatThrownBy(() -> client.upload(place, HELLO)).as("asked once, not again and again").hasMessageContaining("401");
+        assertThatThrownBy(() -> client.upload(place, HELLO)).as("the token is refreshed only once").hasMessageContaining("401");
     }
 
     /** Each change waited for 30 seconds for masters that are out of reach. */
@@ -293,7 +293,7 @@ class KelpClientTest {
         cluster.token = "secret";
         ServerAddress filer = ServerAddress.parse(cluster.server(0).url());
         try (KelpClient far = KelpClient.connect(ClientOptions.of(FakeCluster.deadMaster()).through(filer))) {
-            assertThatThrownBy(() -> far.delete(FileId.parse("3,01637037d6"))).hasMessageContaining("only masters give them");
+            assertThatThrownBy(() -> far.delete(FileId.parse("3,01637037d6"))).hasMessageContaining("requires a token from a master");
         }
     }
 
@@ -343,7 +343,7 @@ class KelpClientTest {
         ServerAddress dead = FakeCluster.deadMaster();
         try (KelpClient other = KelpClient.connect(ClientOptions.of(dead).withRetryTimeout(Duration.ofMillis(200)))) {
             assertThatThrownBy(() -> other.assign(Placement.DEFAULT, 1)).hasMessageContaining(dead.toString())
-                    .hasMessageContaining("connection refused; check that a master runs there").message().hasLineCount(1);
+                    .hasMessageContaining("connection refused; check that a master is running").message().hasLineCount(1);
         }
     }
 }

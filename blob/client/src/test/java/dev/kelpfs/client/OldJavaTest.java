@@ -19,7 +19,7 @@ class OldJavaTest {
     @Test
     void runsOnJava17WithoutOptions() throws Exception {
         Optional<Path> java = java17();
-        assumeThat(java).as("there is no Java 17 in JAVA17_HOME or below " + JDKS).isPresent();
+        assumeThat(java).as("no Java 17 found in JAVA17_HOME or under " + JDKS).isPresent();
         Process process = new ProcessBuilder(
                 java.orElseThrow().toString(), "-cp", System.getProperty("java.class.path"), SmallProgram.class.getName())
                 .redirectErrorStream(true).start();

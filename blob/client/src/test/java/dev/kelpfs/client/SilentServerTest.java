@@ -76,7 +76,7 @@ class SilentServerTest {
         assertThat(time.share(2, most)).isEqualTo(Duration.ofSeconds(10));
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(21));
         assertThat(time.left()).isZero();
-        assertThat(time.share(1, most)).as("a last try").isEqualTo(Duration.ofSeconds(1));
+        assertThat(time.share(1, most)).as("final attempt").isEqualTo(Duration.ofSeconds(1));
     }
 
     /** Readers of one volume waited for each other's lookups, one after the other. */

@@ -29,6 +29,6 @@ public final class SmallProgram {
     }
 
     private static void check(boolean holds, String what) {
-        if (!holds) throw new IllegalStateException(what + " went wrong");
+        if (!holds) throw new IllegalStateException(what + " failed");
     }
 }

@@ -266,8 +266,7 @@ final class ClusterController implements AutoCloseable {
 
     /** Skips a range of keys and volume ids, because the removed end of the log may have held the last reservation. */
     private void skipReservedIds() {
-        LOG.warn("The end of the master's log was incomplete after a crash and has been removed; a range of keys and volume ids is"
-                + " skipped, so that none is assigned twice");
+        LOG.warn("Truncated an incomplete write at the end of the master's log after a crash;" + " skipping a range of keys and volume ids so that none is assigned twice");
         keys.skip(0);
         volumeIds.skip(0);
     }

@@ -138,7 +138,7 @@ final class LeaderLifecycle implements AutoCloseable {
             case Leadership.Following _ -> false;
         };
         if (current != null && !stillLeads) {
-            LOG.info("This master is no longer leader, term {} has ended", currentTermNumber);
+            LOG.info("This master is no longer the leader; term {} has ended", currentTermNumber);
             end();
         }
         if (!(now instanceof Leadership.Leading(var term)) || current != null) return true;
@@ -146,11 +146,11 @@ final class LeaderLifecycle implements AutoCloseable {
             long electedNanos = ticker.nanos();
             current = beginner.begin();
             currentTermNumber = term;
-            LOG.info("This master is leader in term {}, {} ms after its election", term, ticker.since(electedNanos).toMillis());
+            LOG.info("This master is the leader in term {}, ready {} ms after its election", term, ticker.since(electedNanos).toMillis());
             return true;
         } catch (IOException | RuntimeException failed) {
             LOG.warn("This master was elected for term {}, but cannot start it yet: {}", term, String.valueOf(failed.getMessage()));
-            LOG.debug("Why the term did not start", failed);
+            LOG.debug("Cause of the failure to start the term", failed);
             return false;
         }
     }

@@ -20,7 +20,7 @@ public record Maintenance(
 
     public Maintenance {
         if (!(garbageThreshold >= 0 && garbageThreshold <= 1)) {
-            throw new IllegalArgumentException("garbageThreshold is a share from 0 to 1, got " + garbageThreshold);
+            throw new IllegalArgumentException("garbageThreshold must be between 0 and 1, got " + garbageThreshold);
         }
         if (parallelVacuumsPerServer < 1) {
             throw new IllegalArgumentException("maxParallelVacuumPerServer must be at least 1, got " + parallelVacuumsPerServer);

@@ -40,7 +40,7 @@ public record MasterConfig(
     public MasterConfig {
         if (volumeSizeLimitMib < 1 || volumeSizeLimitMib > MAX_VOLUME_SIZE_LIMIT_MIB) {
             throw new IllegalArgumentException(
-                    "volumeSizeLimitMB must be 1 to " + MAX_VOLUME_SIZE_LIMIT_MIB + ", got " + volumeSizeLimitMib);
+                    "volumeSizeLimitMB must be between 1 and " + MAX_VOLUME_SIZE_LIMIT_MIB + ", got " + volumeSizeLimitMib);
         }
     }
 

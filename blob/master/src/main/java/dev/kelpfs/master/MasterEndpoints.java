@@ -154,7 +154,7 @@ final class MasterEndpoints {
             lifecycle.awaitFirstCheck();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while the master began to lead");
+            throw new InterruptedIOException("interrupted while the master was becoming leader");
         }
     }
 

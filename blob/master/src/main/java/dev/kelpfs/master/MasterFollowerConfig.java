@@ -12,6 +12,6 @@ import java.util.List;
 public record MasterFollowerConfig(ServerSettings server, List<ServerAddress> masters) {
     public MasterFollowerConfig {
         masters = List.copyOf(masters);
-        if (masters.isEmpty()) throw new IllegalArgumentException("a master.follower needs the address of at least one master");
+        if (masters.isEmpty()) throw new IllegalArgumentException("master.follower requires at least one master address");
     }
 }

@@ -83,7 +83,7 @@ public final class MasterServer {
 
         if (!alone) server.threads().execute(endpoints::warmUpForwarding);
         LOG.info("The master {}; its state is in {}",
-                alone ? "leads cluster " + masters.log().read(MasterState::clusterId) : "is one of " + peers, directory);
+                alone ? "leads cluster " + masters.log().read(MasterState::clusterId) : "is one of the peers " + peers, directory);
     }
 
     private static List<ServerAddress> peers(ServerAddress self, PeerSettings settings) throws IOException {
@@ -94,7 +94,7 @@ public final class MasterServer {
             throw new IOException(wrong.getMessage(), wrong);
         }
         if (peers.size() % 2 == 0) {
-            LOG.warn("{} masters tolerate the loss of {}, as many as {} would. Use an odd number, usually three or five",
+            LOG.warn("{} masters tolerate the loss of {}, no more than {} would;" + " use an odd number, usually three or five",
                     peers.size(), peers.size() / 2 - 1, peers.size() - 1);
         }
         if (!settings.electionTimeoutWarning().isEmpty()) LOG.warn("{}", settings.electionTimeoutWarning());

@@ -29,7 +29,6 @@ public record PeerSettings(List<ServerAddress> named, ElectionTimeout election, 
     /** A warning about the effect of a long election timeout; empty if the timeout is short. */
     String electionTimeoutWarning() {
         if (election.shortest().compareTo(LONG_ELECTION) <= 0) return "";
-        return "-electionTimeout=" + election.shortest().toSeconds() + "s: if the leader's machine goes down or hangs, writes stop for "
-                + election.shortest().toSeconds() + " to " + (election.longest().toSeconds() + 1) + " s";
+        return "-electionTimeout=" + election.shortest().toSeconds() + "s: if the leader's host goes down or hangs, writes stop for " + election.shortest().toSeconds() + " to " + (election.longest().toSeconds() + 1) + " s";
     }
 }

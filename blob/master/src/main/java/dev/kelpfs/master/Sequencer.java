@@ -25,8 +25,7 @@ public record Sequencer(String type, int snowflakeNode) {
             throw new IllegalArgumentException("master.sequencer.type must be raft, memory or snowflake, got \"" + type + '"');
         }
         if (snowflakeNode < 0 || snowflakeNode > SnowflakeKeys.MAX_NODE) {
-            throw new IllegalArgumentException("master.sequencer.sequencer_snowflake_id must be 0 to " + SnowflakeKeys.MAX_NODE
-                    + ", got " + snowflakeNode);
+            throw new IllegalArgumentException("master.sequencer.sequencer_snowflake_id must be between 0 and " + SnowflakeKeys.MAX_NODE + ", got " + snowflakeNode);
         }
     }
 

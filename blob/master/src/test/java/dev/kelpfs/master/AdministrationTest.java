@@ -81,7 +81,7 @@ class AdministrationTest {
         deletion.join(Duration.ofMillis(500));
         server.creationPermits.release(20);
         deletion.join();
-        Await.until("nothing is being made", TIMEOUT, () -> server.pendingCreations.get() == 0);
+        Await.until("no creation is pending", TIMEOUT, () -> server.pendingCreations.get() == 0);
         assertThat(server.volumes).isEmpty();
         assertThat(collections()).isEmpty();
     }
@@ -106,16 +106,16 @@ class AdministrationTest {
         FakeVolumeServer away = harness.connected("away", "r1", 100);
         assign("pictures", "000");
         harness.awaitCopies(1);
-        Await.until("the registry holds its volume", TIMEOUT,
+        Await.until("the volume is in the registry", TIMEOUT,
                 () -> harness.get("/dir/status").body().contains("\"writables\":[1]"));
         away.disconnect();
-        Await.until("it is gone", TIMEOUT, () -> harness.get("/dir/status").body().contains("\"DataCenters\":null"));
+        Await.until("the server is disconnected", TIMEOUT, () -> harness.get("/dir/status").body().contains("\"DataCenters\":null"));
         assertThat(collections()).containsExactly("pictures");
         HttpResponse<String> info = harness.get("/collection/info?collection=pictures");
         assertThat(info.statusCode()).isEqualTo(503);
-        assertThat(info.body()).isEqualTo("{\"error\":\"collection pictures is on away, and none of these is connected; start one\"}");
+        assertThat(info.body()).isEqualTo("{\"error\":\"collection pictures is on away, none of which is connected; start one of them\"}");
         assertFails(Status.Code.UNKNOWN,
-                "not connected, or without a disk that has volumes of it (see cluster.check), is away", this::deleteCollection);
+                "away is disconnected or missing a disk that holds volumes of this collection (see" + " cluster.check)", this::deleteCollection);
         away.join(harness.address());
         deleteCollection();
         assertThat(away.volumes).isEmpty();
@@ -141,7 +141,7 @@ class AdministrationTest {
         // A volume that is requested by its id is vacuumed although it is read-only.
         vacuum(0.3f, 4);
         assertThat(a.calls).containsExactly("compact 1", "commit 1", "compact 4", "commit 4");
-        assertFails(Status.Code.UNKNOWN, "1 of 2 copies are there", () -> vacuum(0.3f, 5));
+        assertFails(Status.Code.UNKNOWN, "1 of 2 replicas present", () -> vacuum(0.3f, 5));
         assertFails(Status.Code.UNKNOWN, "volume id 99 not found", () -> vacuum(0.3f, 99));
     }
 
@@ -208,9 +208,9 @@ class AdministrationTest {
         assertThat(own.getRemoteTimeNs()).isZero();
         assertThat(ping("volumeServer", server.url())).isEqualTo(FakeVolumeServer.PING_TIME);
         assertThat(ping("master", harness.address().http())).isPositive();
-        assertFails(Status.Code.INVALID_ARGUMENT, "has no volumeServer 127.0.0.1:1", () -> ping("volumeServer", "127.0.0.1:1"));
-        assertFails(Status.Code.INVALID_ARGUMENT, "has no filer " + server.url(), () -> ping("filer", server.url()));
-        assertFails(Status.Code.INVALID_ARGUMENT, "has no printer x", () -> ping("printer", "x"));
+        assertFails(Status.Code.INVALID_ARGUMENT, "no volumeServer 127.0.0.1:1 in this cluster", () -> ping("volumeServer", "127.0.0.1:1"));
+        assertFails(Status.Code.INVALID_ARGUMENT, "no filer " + server.url() + " in this cluster", () -> ping("filer", server.url()));
+        assertFails(Status.Code.INVALID_ARGUMENT, "no printer x in this cluster", () -> ping("printer", "x"));
     }
 
     @Test
@@ -219,7 +219,7 @@ class AdministrationTest {
         server.send(Heartbeat.newBuilder().addEcShards(VolumeEcShardInformationMessage.newBuilder()
                 .setId(7).setCollection("old").setEcIndexBits(0b100_0000_0011).addShardSizes(10).addShardSizes(20).addShardSizes(40)
                 .setFileCount(3).setDeleteCount(1)));
-        Await.until("the shards are known", TIMEOUT, () -> !ecCollections().isEmpty());
+        Await.until("the shards are registered", TIMEOUT, () -> !ecCollections().isEmpty());
         assertThat(ecCollections()).containsExactly("old");
         assertThat(collections()).isEmpty();
         assertThat(harness.grpc().collectionStatistics(CollectionStatisticsRequest.getDefaultInstance()).getCollectionsList())

@@ -71,7 +71,7 @@ class AutoVacuumTest {
 
     @Test
     void vacuumsVolumesAboveTheGarbageThresholdAfterEachPause() throws Exception {
-        assertThat(server.calls).as("before the first pause is over").isEmpty();
+        assertThat(server.calls).as("before the first interval has elapsed").isEmpty();
         pauses.endPause();
         assertThat(server.calls).containsExactly("compact 1", "commit 1");
         pauses.endPause();

@@ -44,7 +44,7 @@ class ConversionCrashTest {
             int firsts = 0;
             boolean died = true;
             for (int step = 1; died; step++) {
-                assertThat(step).as("steps of a conversion").isLessThan(MAX_STEPS);
+                assertThat(step).as("migration steps").isLessThan(MAX_STEPS);
                 copy(masters.directoryOf(0, 0), masters.directoryOf(0, step));
                 died = diesBefore(step, masters);
                 Path state = masters.stateOf(0, step);
@@ -57,14 +57,14 @@ class ConversionCrashTest {
                 assertThat(masters.leader()).as("step %s", step).isZero();
                 assertThat(masters.clusterId(0)).as("step %s", step).isEqualTo(cluster);
                 assertThat(key(masters)).as("step %s", step).isGreaterThan(highest);
-                assertThat(Files.exists(state.resolve("log"))).as("the log of a single master after step %s", step)
+                assertThat(Files.exists(state.resolve("log"))).as("standalone log after step %s", step)
                         .isEqualTo(!several && !named);
                 assertThat(StoredIdentity.isClusterMember(RealDisk.create(), state)).as("step %s", step).isEqualTo(several || named);
                 masters.stop(0);
             }
-            System.out.println("ConversionCrashTest: died leaving " + singles + " single masters and " + firsts + " first of several");
+            System.out.println("ConversionCrashTest: crashes left " + singles + " standalone and " + firsts + " migrated masters");
             assertThat(singles).isGreaterThan(3);
-            assertThat(firsts).as("the last one came through").isGreaterThan(1);
+            assertThat(firsts).as("the last run completed").isGreaterThan(1);
         }
     }
 
@@ -99,7 +99,7 @@ class ConversionCrashTest {
 
             masters.stop(0);
             masters.start(0, 0, 0, 1);
-            Await.until("both are members", ThreeMasters.LIMIT, () -> masters.grpc(masters.leader())
+            Await.until("both masters are members", ThreeMasters.LIMIT, () -> masters.grpc(masters.leader())
                     .raftListClusterServers(RaftListClusterServersRequest.getDefaultInstance()).getClusterServersCount() == 2);
             assertThat(key(masters)).isGreaterThan(highest);
             assertThat(log).doesNotExist();
@@ -117,7 +117,7 @@ class ConversionCrashTest {
             masters.startOn(disk, 0, step, 0, 1, 2);
             masters.stop(0);
         } catch (IOException dead) {
-            assertThat(disk.isDead()).as("it died as planned: %s", dead).isTrue();
+            assertThat(disk.isDead()).as("crashed as planned: %s", dead).isTrue();
         }
         return disk.isDead();
     }
@@ -126,7 +126,7 @@ class ConversionCrashTest {
     private static long key(ThreeMasters masters) throws Exception {
         try (FakeVolumeServer server = new FakeVolumeServer(masters.rpc, "v1", "dc1", "r1", 20)) {
             masters.connectToLeader(server);
-            return Await.value("it assigns", ThreeMasters.LIMIT, () -> {
+            return Await.value("the master assigns an id", ThreeMasters.LIMIT, () -> {
                 try {
                     AssignRequest one = AssignRequest.newBuilder().setCount(1).build();
                     return Optional.of(FileId.parse(masters.grpc(0).assign(one).getFid()).key().bits());

@@ -73,7 +73,7 @@ class ElectedTest {
                         .addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(7))
                         .setVolumeDigest(0).setHasNoVolumes(true).build());
                 log.commit();
-                assertThat(answers.poll(LIMIT_SECONDS, TimeUnit.SECONDS)).as("an answer on the same stream").isNotNull()
+                assertThat(answers.poll(LIMIT_SECONDS, TimeUnit.SECONDS)).as("a response on the same stream").isNotNull()
                         .extracting(HeartbeatResponse::getVolumeSizeLimit).isNotEqualTo(0L);
                 assertThat(ends).isEmpty();
                 beats.onCompleted();
@@ -90,7 +90,7 @@ class ElectedTest {
         }
 
         void awaitProposal() throws InterruptedException {
-            Await.until("the elected master proposes something", Await.LONGEST, proposed::isDone);
+            Await.until("the elected master proposes a command", Await.LONGEST, proposed::isDone);
         }
 
         void commit() {

@@ -78,7 +78,7 @@ class ErasureCodedVolumesTest {
 
     /** Waits until the volume is in the registry. The shards of the same heartbeat are there then, too. */
     private static void awaitAgreement(String collection, HttpGetter master) throws InterruptedException {
-        Await.until("the registry holds what came with the volume of " + collection, ThreeMasters.LIMIT,
+        Await.until("the registry has the volume of collection " + collection + " and its shards", ThreeMasters.LIMIT,
                 () -> master.get("/dir/assign?collection=" + collection).statusCode() == 200);
     }
 
@@ -106,22 +106,22 @@ class ErasureCodedVolumesTest {
                 server.join(harness.address());
                 awaitAgreement("gone", harness::get);
             }
-            Await.until("it is known to be down", Await.LONGEST,
+            Await.until("the server is marked down", Await.LONGEST,
                     () -> harness.masters().health(HealthRequest.getDefaultInstance()).getDownInAll() == 1);
             assertThat(harness.get("/dir/lookup?volumeId=8").body())
-                    .contains("volume id 8 is on gone, and none of these is connected");
-            assertThatThrownBy(() -> harness.grpc().lookupEcVolume(lookup(8))).hasMessageContaining("volume id 8 is on gone");
+                    .contains("volume id 8 is only on disconnected servers (gone)");
+            assertThatThrownBy(() -> harness.grpc().lookupEcVolume(lookup(8))).hasMessageContaining("volume id 8 is only on disconnected servers (gone)");
             assertThat(harness.grpc().collectionList(CollectionListRequest.newBuilder().setIncludeEcVolumes(true).build())
                     .getCollectionsList()).extracting(collection -> collection.getName()).containsExactly("old", "older");
             assertThatThrownBy(() -> forget(harness, url, false))
-                    .hasMessageContaining("has the volumes 5, 7 (shards 0 3), 8 (shards 0) of");
+                    .hasMessageContaining("has volumes 5, 7 (shards 0 3), 8 (shards 0) from");
 
             // The volumes were created again on another server.
             other.addVolume(volume(5, "gone"));
             other.addShards(7, "old", 0b1111);
             other.addShards(8, "older", 0b1);
             other.join(harness.address());
-            Await.until("the masters agreed on it", Await.LONGEST, () -> {
+            Await.until("the change is committed", Await.LONGEST, () -> {
                 try {
                     return forget(harness, url, false) == 3;
                 } catch (StatusRuntimeException refused) {

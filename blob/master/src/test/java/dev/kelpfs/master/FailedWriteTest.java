@@ -27,11 +27,11 @@ class FailedWriteTest {
 
             harness.reportFailedWrite(gone.url());
             Status end = gone.ends.poll(60, TimeUnit.SECONDS);
-            assertThat(end).as("its stream was ended").isNotNull();
+            assertThat(end).as("the heartbeat stream was closed").isNotNull();
             assertThat(end.getDescription()).contains("refuses connections");
-            Await.until("its volumes are given to nobody", Await.LONGEST,
+            Await.until("its volumes are unavailable", Await.LONGEST,
                     () -> harness.get("/dir/lookup?volumeId=1").statusCode() == 503);
-            assertThat(harness.get("/dir/lookup?volumeId=1").body()).as("nothing is forgotten").contains("is on gone");
+            assertThat(harness.get("/dir/lookup?volumeId=1").body()).as("the location is still known").contains("is only on disconnected servers (gone)");
             gone.join(harness.address());
             assertThat(harness.get("/dir/lookup?volumeId=1").body()).contains(gone.url());
         }
@@ -46,7 +46,7 @@ class FailedWriteTest {
             hangs.ends.clear();
             harness.reportFailedWrite("10.0.0.9:8080");
             harness.reportFailedWrite("nonsense");
-            Await.until("both are asked, the silent one again and again", Await.LONGEST, () -> {
+            Await.until("both servers are pinged, the hung one repeatedly", Await.LONGEST, () -> {
                 harness.reportFailedWrite(well.url());
                 harness.reportFailedWrite(hangs.url());
                 return well.pings.get() > 1 && hangs.pings.get() > 2;
@@ -63,16 +63,16 @@ class FailedWriteTest {
             for (int i = 0; i < 3; i++) masters.start(i, 0);
             int leader = masters.connectToLeader(server);
             int before = server.pings.get();
-            Await.until("a report at a follower has the leader ask the server", Await.LONGEST, () -> {
+            Await.until("a report to a follower makes the leader ping the server", Await.LONGEST, () -> {
                 masters.reportFailedWrite((masters.leader() + 1) % 3, server.url(), false);
                 return server.pings.get() > before;
             });
             int again = server.pings.get();
-            Await.until("the leader acts on what was passed on", Await.LONGEST, () -> {
+            Await.until("the leader acts on a forwarded report", Await.LONGEST, () -> {
                 masters.reportFailedWrite(masters.leader(), server.url(), true);
                 return server.pings.get() > again;
             });
-            assertThat(masters.get(leader, "/dir/status").body()).as("an answer changes nothing").contains(server.url());
+            assertThat(masters.get(leader, "/dir/status").body()).as("a server that responds stays up").contains(server.url());
         }
     }
 }

@@ -167,7 +167,7 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
 
     /** Connects until the master accepts it. Like a real server, it retries after a refusal. */
     void join(ServerAddress master) throws InterruptedException {
-        Await.until(id + " is taken by " + master, Await.LONGEST, () -> tryConnect(master));
+        Await.until(id + " is accepted by " + master, Await.LONGEST, () -> tryConnect(master));
     }
 
     /**
@@ -185,7 +185,7 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
 
     /** The next response of the master. */
     HeartbeatResponse awaitResponse() throws InterruptedException {
-        return Await.value("an answer for " + id, Await.LONGEST, () -> Optional.ofNullable(answers.poll(1, TimeUnit.SECONDS)));
+        return Await.value("a response for " + id, Await.LONGEST, () -> Optional.ofNullable(answers.poll(1, TimeUnit.SECONDS)));
     }
 
     synchronized void send(Heartbeat.Builder beat) {

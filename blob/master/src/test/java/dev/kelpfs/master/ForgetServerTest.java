@@ -25,18 +25,18 @@ class ForgetServerTest {
             FakeVolumeServer server = harness.connected("old", "r1", 100);
             assertThat(harness.get("/vol/grow?count=3").body()).isEqualTo("{\"count\":3}");
             harness.grpc().assign(AssignRequest.getDefaultInstance());
-            assertRefused(harness, "10.0.0.9:8080", true, "no volume server 10.0.0.9:8080 is known");
+            assertRefused(harness, "10.0.0.9:8080", true, "unknown volume server 10.0.0.9:8080");
             assertRefused(harness, server.url(), true, "is connected; stop it first");
 
             server.disconnect();
-            Await.until("it is known to be down", Await.LONGEST, () -> down(harness) == 1);
-            assertRefused(harness, server.url(), false, "answers, so it is not gone");
+            Await.until("the server is marked down", Await.LONGEST, () -> down(harness) == 1);
+            assertRefused(harness, server.url(), false, "is still responding");
             assertThat(down(harness)).isEqualTo(1);
             // Volumes that were being created when it left may be unknown to the master.
             assertThat(forget(harness, server.url(), true)).isBetween(1, server.volumes.size());
             assertThat(down(harness)).isZero();
             harness.restart();
-            assertThat(down(harness)).as("for good").isZero();
+            assertThat(down(harness)).as("the removal survives a restart").isZero();
 
             server.join(harness.address());
             int volume = server.volumes.keySet().iterator().next();
@@ -50,7 +50,7 @@ class ForgetServerTest {
         try (MasterHarness harness = new MasterHarness()) {
             FakeVolumeServer server = harness.connected("old", "r1", 100);
             server.disconnect();
-            Await.until("it is known to be down", Await.LONGEST, () -> down(harness) == 1);
+            Await.until("the server is marked down", Await.LONGEST, () -> down(harness) == 1);
             FakeVolumeServer again = harness.server("new", "dc1", "r1", 100);
             again.setHttpPort(Integer.parseInt(server.url().substring(server.url().indexOf(':') + 1)));
             again.join(harness.address());
@@ -66,18 +66,18 @@ class ForgetServerTest {
             FakeVolumeServer server = harness.server("old", "dc1", "r1", 100);
             for (int id = 5; id <= 6; id++) server.addVolume(VolumeInformationMessage.newBuilder().setId(id).setVersion(3));
             server.join(harness.address());
-            Await.until("the masters agreed on what it has", Await.LONGEST, () -> harness.get("/dir/assign").statusCode() == 200);
+            Await.until("the server's volumes are committed", Await.LONGEST, () -> harness.get("/dir/assign").statusCode() == 200);
             server.disconnect();
-            Await.until("it is known to be down", Await.LONGEST, () -> down(harness) == 1);
+            Await.until("the server is marked down", Await.LONGEST, () -> down(harness) == 1);
             FakeVolumeServer again = harness.server("new", "dc1", "r1", 100);
             again.takeDirectoryOf("old");
             again.addVolume(VolumeInformationMessage.newBuilder().setId(5).setVersion(3));
             again.join(harness.address());
-            Await.until("nothing is down", Await.LONGEST, () -> down(harness) == 0);
+            Await.until("no server is down", Await.LONGEST, () -> down(harness) == 0);
             assertThat(harness.get("/dir/lookup?volumeId=5").body()).contains(again.url());
             HttpResponse<String> missing = harness.get("/dir/lookup?volumeId=6");
-            assertThat(missing.statusCode()).as("nobody deleted it").isEqualTo(503);
-            assertThat(missing.body()).contains("was on new, which runs without it");
+            assertThat(missing.statusCode()).as("the volume was never deleted").isEqualTo(503);
+            assertThat(missing.body()).contains("is missing from new but was never deleted");
         }
     }
 
@@ -91,14 +91,14 @@ class ForgetServerTest {
                 server.addVolume(VolumeInformationMessage.newBuilder().setId(5).setCollection("old").setVersion(3));
                 server.addUnserved(7);
                 server.join(harness.address());
-                Await.until("the masters agreed on what it has", Await.LONGEST,
+                Await.until("the server's volumes are committed", Await.LONGEST,
                         () -> harness.get("/dir/assign?collection=old").statusCode() == 200);
                 harness.restart();
-                assertThat(harness.get("/dir/lookup?volumeId=7").statusCode()).as("it is not deleted").isEqualTo(503);
+                assertThat(harness.get("/dir/lookup?volumeId=7").statusCode()).as("the volume is not reported as deleted").isEqualTo(503);
             }
-            Await.until("it is known to be down", Await.LONGEST, () -> down(harness) == 1);
-            assertThat(harness.get("/dir/lookup?volumeId=7").statusCode()).as("it is not deleted").isEqualTo(503);
-            assertRefused(harness, url, false, "no server that is up has the volumes 5, 7 (not served there) of");
+            Await.until("the server is marked down", Await.LONGEST, () -> down(harness) == 1);
+            assertThat(harness.get("/dir/lookup?volumeId=7").statusCode()).as("the volume is not reported as deleted").isEqualTo(503);
+            assertRefused(harness, url, false, "no live server has volumes 5, 7 (not served by this server) from");
             assertThat(forget(harness, url, true)).isEqualTo(2);
             assertThat(down(harness)).isZero();
             assertThat(harness.get("/dir/lookup?volumeId=7").statusCode()).isEqualTo(404);
@@ -114,23 +114,23 @@ class ForgetServerTest {
             StreamObserver<KeepConnectedRequest> kelp = connect(harness, KelpPeerHeader.announced(0xcafe), "main", "10.0.0.1:8888.18888");
             StreamObserver<KeepConnectedRequest> copy = connect(harness, KelpPeerHeader.announced(7), "main", "10.0.0.2:8888");
             StreamObserver<KeepConnectedRequest> seaweed = connect(harness, KelpPeerHeader.announced(), "", "10.0.0.3:8888");
-            Await.until("all are known", Await.LONGEST, () -> filers(harness, true).size() == 3);
+            Await.until("all filers are registered", Await.LONGEST, () -> filers(harness, true).size() == 3);
             kelp.onCompleted();
-            Await.until("one is away", Await.LONGEST, () -> filers(harness, false).equals(List.of("10.0.0.1:8888.18888")));
+            Await.until("one filer is offline", Await.LONGEST, () -> filers(harness, false).equals(List.of("10.0.0.1:8888.18888")));
             copy.onCompleted();
             seaweed.onCompleted();
-            Await.until("all are away", Await.LONGEST, () -> filers(harness, false).size() == 3);
+            Await.until("all filers are offline", Await.LONGEST, () -> filers(harness, false).size() == 3);
             harness.restart();
-            assertThat(filers(harness, false)).as("also for the next master").hasSize(3);
+            assertThat(filers(harness, false)).as("after a master restart").hasSize(3);
             HttpResponse<String> refused = harness.get("/col/delete?collection=pics");
             assertThat(refused.statusCode()).isEqualTo(409);
-            assertThat(refused.body()).contains("10.0.0.1:8888 of group main", "10.0.0.3:8888,", "cluster.forget -filer=");
+            assertThat(refused.body()).contains("10.0.0.1:8888 in group main", "10.0.0.3:8888,", "cluster.forget -filer=");
 
             // It is known by its store, under whatever address and group it comes.
             connect(harness, KelpPeerHeader.announced(0xcafe), "moved", "10.0.0.9:8888");
-            Await.until("it is back", Await.LONGEST, () -> filers(harness, true).equals(List.of("10.0.0.9:8888")));
+            Await.until("the filer is back online", Await.LONGEST, () -> filers(harness, true).equals(List.of("10.0.0.9:8888")));
             assertThatThrownBy(() -> forgetFiler(harness, "10.0.0.9:8888")).hasMessageContaining("is connected; stop it first");
-            assertThatThrownBy(() -> forgetFiler(harness, "10.0.0.1:8888")).hasMessageContaining("no filer 10.0.0.1:8888 is known");
+            assertThatThrownBy(() -> forgetFiler(harness, "10.0.0.1:8888")).hasMessageContaining("unknown filer 10.0.0.1:8888");
             forgetFiler(harness, "7");
             forgetFiler(harness, "10.0.0.3:8888");
             assertThat(harness.get("/col/delete?collection=pics").statusCode()).isEqualTo(204);

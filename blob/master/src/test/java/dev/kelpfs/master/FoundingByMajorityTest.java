@@ -30,8 +30,8 @@ class FoundingByMajorityTest {
             masters.start(0, 0);
             masters.start(1, 0);
             for (int i = 0; i < 2; i++) {
-                awaitStatus(masters, i, "missing [" + masters.address(2).http() + "]. A majority is here, 2 of 3",
-                        "restart one that is here with -raftBootstrap");
+                awaitStatus(masters, i, "missing [" + masters.address(2).http() + "]. A majority is up, 2 of 3",
+                        "restart one of the running masters with -raftBootstrap");
             }
             await(masters, 0, "/dir/assign", "-raftBootstrap", masters.address(2).http());
             assertThat(masters.stateOf(0, 0).resolve("endorsement")).doesNotExist();
@@ -45,7 +45,7 @@ class FoundingByMajorityTest {
             assertThat(cluster).isNotEmpty();
 
             masters.start(2, 0);
-            Await.until("the third is a member", ThreeMasters.LIMIT, () -> members(masters, masters.leader()) == 3);
+            Await.until("the third master is a member", ThreeMasters.LIMIT, () -> members(masters, masters.leader()) == 3);
 
             // The master still has the option.
             masters.stop(1);
@@ -53,7 +53,7 @@ class FoundingByMajorityTest {
             masters.start(1, 0);
             for (int i = 0; i < 3; i++) {
                 int index = i;
-                Await.until("it takes part", ThreeMasters.LIMIT, () -> masters.get(index, "/readyz").statusCode() == 200
+                Await.until("the master is ready", ThreeMasters.LIMIT, () -> masters.get(index, "/readyz").statusCode() == 200
                         && !masters.get(index, "/cluster/status").body().contains("WaitsFor"));
                 assertThat(masters.clusterId(i)).isEqualTo(cluster);
                 assertThat(masters.stateOf(i, 0).resolve("endorsement")).doesNotExist();
@@ -67,7 +67,7 @@ class FoundingByMajorityTest {
         try (ThreeMasters masters = new ThreeMasters(directory)) {
             masters.setBootstrap(1, true);
             masters.start(1, 0);
-            awaitStatus(masters, 1, "by -raftBootstrap a new cluster is founded when a majority of -peers answers");
+            awaitStatus(masters, 1, "with -raftBootstrap, a new cluster is created once a majority of -peers (2 of 3) responds");
             // A founder that received an endorsement and never responds again.
             Introduction founder = introduction(masters, 0, new UUID(1, 1));
             assertThat(ask(masters, 1, founder).getEndorsement()).isEqualTo(founder.getEndorsement());
@@ -105,7 +105,7 @@ class FoundingByMajorityTest {
             WatchLeaderRequest watchRequest = WatchLeaderRequest.newBuilder().setClusterId("the-old-one").build();
             assertThat(MastersGrpc.newBlockingStub(masters.channel(1)).watchLeader(watchRequest).next().getClusterId()).isEmpty();
             masters.start(0, 0);
-            awaitStatus(masters, 1, "A majority is here, 2 of 3");
+            awaitStatus(masters, 1, "A majority is up, 2 of 3");
             awaitStatus(masters, 1, "a volume server belongs to cluster the-old-one");
             assertThat(masters.stateOf(1, 0).resolve("endorsement")).doesNotExist();
             // When all masters respond, none of them has a cluster.
@@ -132,7 +132,7 @@ class FoundingByMajorityTest {
 
     /** All texts in one answer: for a moment, a slow master counts as missing. */
     private static void await(ThreeMasters masters, int index, String target, String... texts) throws InterruptedException {
-        Await.until("master " + index + " says: " + String.join(", ", texts), ThreeMasters.LIMIT, () -> {
+        Await.until("master " + index + " reports: " + String.join(", ", texts), ThreeMasters.LIMIT, () -> {
             String answer = masters.get(index, target).body();
             return Stream.of(texts).allMatch(answer::contains);
         });

@@ -33,16 +33,16 @@ class GrowingMasterTest {
         try (ThreeMasters masters = new ThreeMasters(directory)) {
             startAlone(masters);
             assertThatThrownBy(() -> masters.grpc(0).raftAddServer(add(masters, 1))).isInstanceOf(StatusRuntimeException.class)
-                    .hasMessageContaining("no master answers at").hasMessageContaining("-peers=" + masters.address(0).http());
-            assertThatThrownBy(() -> masters.grpc(0).raftAddServer(add(masters, 0))).hasMessageContaining("is this master itself");
+                    .hasMessageContaining("no master responded at").hasMessageContaining("-peers=" + masters.address(0).http());
+            assertThatThrownBy(() -> masters.grpc(0).raftAddServer(add(masters, 0))).hasMessageContaining("is this master's own address");
             // The second address, if given, is that of gRPC.
             RaftAddServerRequest twoAddresses = add(masters, 1).toBuilder().setAddress(masters.address(2).grpc()).build();
             assertThatThrownBy(() -> masters.grpc(0).raftAddServer(twoAddresses))
-                    .hasMessageContaining("no master answers at " + masters.address(2).grpc());
+                    .hasMessageContaining("no master responded at " + masters.address(2).grpc());
             assertThat(masters.stateOf(0, 0).resolve("log")).exists();
 
             masters.start(1, 0, 0, 1);
-            Await.until("the new one says what to type", ThreeMasters.LIMIT, () -> masters.get(1, "/cluster/status").body()
+            Await.until("the new master reports the command to run", ThreeMasters.LIMIT, () -> masters.get(1, "/cluster/status").body()
                     .contains("cluster.raft.add -id=" + masters.address(1).http()));
             masters.grpc(0).raftAddServer(add(masters, 1));
             assertThat(members(masters, 0)).isEqualTo(2);
@@ -62,12 +62,12 @@ class GrowingMasterTest {
         try (ThreeMasters masters = new ThreeMasters(directory)) {
             startAlone(masters);
             masters.start(1, 0);
-            Await.until("the second says that the third is missing", ThreeMasters.LIMIT, () ->
+            Await.until("the second master reports the third as missing", ThreeMasters.LIMIT, () ->
                     masters.get(1, "/cluster/status").body().contains("missing [" + masters.address(2).http() + "]"));
-            assertThat(members(masters, 0)).as("two would bear no loss").isEqualTo(1);
+            assertThat(members(masters, 0)).as("two masters would tolerate no failure").isEqualTo(1);
             masters.start(2, 0);
             Await.until("all three are members", ThreeMasters.LIMIT, () -> members(masters, 0) == 3);
-            assertThat(masters.leader()).as("the one that led before").isZero();
+            assertThat(masters.leader()).as("the original leader").isZero();
             assigns(masters, 0);
             goesOnWithoutTheFirst(masters);
         }
@@ -93,7 +93,7 @@ class GrowingMasterTest {
             masters.stop(0);
             Files.write(state.resolve("log"), log);
             masters.start(0, 0);
-            Await.until("the first is back", ThreeMasters.LIMIT, () -> masters.get(0, "/readyz").statusCode() == 200);
+            Await.until("the first master is ready again", ThreeMasters.LIMIT, () -> masters.get(0, "/readyz").statusCode() == 200);
             assertThat(state.resolve("log")).doesNotExist();
             goesOnWithoutTheFirst(masters);
             masters.start(0, 0);
@@ -121,12 +121,12 @@ class GrowingMasterTest {
     }
 
     private void shrinksToOne(ThreeMasters masters, int last) throws Exception {
-        Await.until("the last one takes part", ThreeMasters.LIMIT, () -> masters.get(last, "/readyz").statusCode() == 200
+        Await.until("the last master is ready", ThreeMasters.LIMIT, () -> masters.get(last, "/readyz").statusCode() == 200
                 && !masters.get(last, "/cluster/status").body().contains("WaitsFor"));
         for (int i = 0; i < 3; i++) {
             if (i == last) continue;
             String gone = masters.address(i).http();
-            Await.until("it is taken out", ThreeMasters.LIMIT, () -> {
+            Await.until("the master is removed", ThreeMasters.LIMIT, () -> {
                 int leader = masters.leader();
                 // The response to an earlier attempt may have been lost.
                 if (!isMember(masters, leader, gone)) return true;
@@ -135,7 +135,7 @@ class GrowingMasterTest {
             });
             masters.stop(i);
         }
-        Await.until("it leads alone", ThreeMasters.LIMIT, () -> masters.leader() == last);
+        Await.until("the last master is the leader", ThreeMasters.LIMIT, () -> masters.leader() == last);
         masters.stop(last);
         masters.start(last, 0, new int[0]);
         assertThat(masters.leader()).isEqualTo(last);

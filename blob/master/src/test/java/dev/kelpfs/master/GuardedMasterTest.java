@@ -70,7 +70,7 @@ class GuardedMasterTest {
                         .header("Sec-Fetch-Site", site)).statusCode()).as(site).isEqualTo(200);
             }
             assertThat(harness.send(HttpRequest.newBuilder(harness.uri("/dir/status")).header("Sec-Fetch-Site", "cross-site")).statusCode())
-                    .as("reads are free").isEqualTo(200);
+                    .as("reads are allowed").isEqualTo(200);
         }
     }
 
@@ -118,7 +118,7 @@ class GuardedMasterTest {
 
             assertThatThrownBy(() -> harness.master.guardBy(security("key", 0, "", 0, "nonsense")))
                     .hasMessageContaining("nonsense");
-            assertThat(harness.get("/dir/assign").statusCode()).as("as before").isEqualTo(401);
+            assertThat(harness.get("/dir/assign").statusCode()).as("unchanged").isEqualTo(401);
 
             harness.master.guardBy(SecuritySettings.OPEN);
             assertThat(harness.get("/dir/assign").headers().firstValue("Authorization")).isEmpty();

@@ -41,7 +41,7 @@ class HttpAdministrationTest {
                 "/vol/grow?count=1&Replication=001", "/vol/vacuum?garbagethreshold=0.1")) {
             HttpResponse<String> refused = harness.get(wrong);
             assertThat(refused.statusCode()).as(wrong).isEqualTo(406);
-            assertThat(refused.body()).as(wrong).containsAnyOf("write ", "give it once");
+            assertThat(refused.body()).as(wrong).containsAnyOf("use ", "specify it once");
         }
         assertThat(harness.postForm("/dir/assign", "Count=2").statusCode()).isEqualTo(406);
         assertThat(harness.get("/dir/assign?count=1&count=1&_=17").statusCode()).isEqualTo(200);
@@ -78,7 +78,7 @@ class HttpAdministrationTest {
         server.refusesDeletions = true;
         HttpResponse<String> answer = harness.get("/col/delete?collection=pictures");
         assertThat(answer.statusCode()).isEqualTo(500);
-        assertThat(answer.body()).contains("a deletes nothing").contains("not completely deleted");
+        assertThat(answer.body()).contains("a deletes nothing").contains("only partially deleted");
     }
 
     @Test
@@ -105,16 +105,16 @@ class HttpAdministrationTest {
         server.connect(harness.address());
         Await.until("the volume is found", TIMEOUT, () -> harness.get("/dir/lookup?volumeId=3").statusCode() == 200);
         assertThat(harness.get("/dir/lookup?volumeId=3&collection=other").statusCode()).isEqualTo(404);
-        Await.until("the registry holds it", TIMEOUT, () -> harness.get("/dir/status").body().contains("\"writables\":[3]"));
+        Await.until("the volume is in the registry", TIMEOUT, () -> harness.get("/dir/status").body().contains("\"writables\":[3]"));
 
         server.disconnect();
         // After volumes appeared that this cluster did not create, more may appear for a while.
         harness.skip(Duration.ofSeconds(16));
-        Await.until("the server is gone", TIMEOUT, () -> harness.get("/dir/lookup?volumeId=3").statusCode() != 200);
+        Await.until("the server is disconnected", TIMEOUT, () -> harness.get("/dir/lookup?volumeId=3").statusCode() != 200);
         HttpResponse<String> away = harness.get("/dir/lookup?volumeId=3");
         assertThat(away.statusCode()).isEqualTo(503);
         assertThat(away.headers().firstValue("Retry-After")).hasValue("1");
-        assertThat(away.body()).contains("volume id 3 is on", "none of these is connected");
+        assertThat(away.body()).contains("volume id 3 is only on", "disconnected servers");
         assertThat(harness.get("/3,01637037d6").statusCode()).isEqualTo(503);
         assertThat(harness.get("/dir/lookup?volumeId=4").statusCode()).isEqualTo(404);
 
@@ -122,7 +122,7 @@ class HttpAdministrationTest {
         List<VolumeIdLocation> entries = harness.grpc().lookupVolume(LookupVolumeRequest.newBuilder()
                 .addVolumeOrFileIds("3,01637037d6").addVolumeOrFileIds("4").build()).getVolumeIdLocationsList();
         assertThat(entries).extracting(VolumeIdLocation::getVolumeOrFileId).containsExactly("3", "4");
-        assertThat(entries.get(0).getError()).contains("volume id 3 is on", "none of these is connected").doesNotContain("not found");
+        assertThat(entries.get(0).getError()).contains("volume id 3 is only on", "disconnected servers").doesNotContain("not found");
         assertThat(entries.get(1).getError()).isEqualTo("volume id 4 not found");
     }
 
@@ -141,9 +141,9 @@ class HttpAdministrationTest {
         assertThat(harness.get("/7,01637037d6").statusCode()).isEqualTo(308);
         server.send(Heartbeat.newBuilder().addDeletedEcShards(VolumeEcShardInformationMessage.newBuilder()
                 .setId(7).setCollection("old").setEcIndexBits(0b001)));
-        Await.until("one shard is gone", TIMEOUT, () -> !harness.get("/dir/lookup?volumeId=7").body().contains(location + ","));
+        Await.until("one shard is removed", TIMEOUT, () -> !harness.get("/dir/lookup?volumeId=7").body().contains(location + ","));
         server.disconnect();
-        Await.until("the server is gone, and the volume is not deleted", TIMEOUT,
+        Await.until("the volume is unavailable, not deleted", TIMEOUT,
                 () -> harness.get("/dir/lookup?volumeId=7").statusCode() == 503);
     }
 
@@ -166,7 +166,7 @@ class HttpAdministrationTest {
         harness.connected("a", "r1", 100);
         assertRefused("/dir/assign?preallocate=-1", "preallocate must not be negative");
         assertRefused("/dir/assign?preallocate=x", "parameter preallocate must be a number, got \\\"x\\\"");
-        assertRefused("/dir/assign?memoryMapMaxSizeMb=4294967296", "memoryMapMaxSizeMb must be 0 to 4294967295");
+        assertRefused("/dir/assign?memoryMapMaxSizeMb=4294967296", "memoryMapMaxSizeMb must be between 0 and 4294967295");
         assertRefused("/dir/assign?replication=00x", "unexpected replication type: 00x");
         assertRefused("/dir/assign?replication=0000", "unexpected replication type: 0000");
         assertRefused("/dir/assign?ttl=-3m", "ttl");
@@ -197,7 +197,7 @@ class HttpAdministrationTest {
             HttpResponse<String> answer = harness.get(target);
             assertThat(answer.statusCode()).isEqualTo(404);
             assertThat(answer.body()).isEqualTo(
-                    "{\"error\":\"Unknown volume id ; give volumeId=3 or fileId=3,01637037d6, with the comma\"}");
+                    "{\"error\":\"Unknown volume id ; specify volumeId=3 or fileId=3,01637037d6, including" + " the comma\"}");
         }
     }
 

@@ -74,7 +74,7 @@ class MasterFollowerServerTest {
             assertThat(get(follower, "/healthz").statusCode()).isEqualTo(200);
             assertThat(get(follower, "/readyz").statusCode()).isEqualTo(503);
             HttpResponse<String> early = get(follower, "/dir/lookup?volumeId=1");
-            assertThat(early.statusCode()).as("nobody can say that it does not exist").isEqualTo(503);
+            assertThat(early.statusCode()).as("no master can confirm that the volume does not exist").isEqualTo(503);
             assertThat(early.body()).contains("does not know the volume").contains("try again");
             assertThat(early.headers().firstValue("Retry-After")).isPresent();
             assertThatThrownBy(() -> grpc.lookupVolume(ask("1"))).isInstanceOf(StatusRuntimeException.class)
@@ -83,7 +83,7 @@ class MasterFollowerServerTest {
             for (int i = 0; i < 3; i++) masters.start(i, 0);
             int first = masters.connectToLeader(server);
             // On a busy machine there may be a second election.
-            String fid = Await.value("it assigns", ThreeMasters.LIMIT, () -> {
+            String fid = Await.value("the leader assigns an id", ThreeMasters.LIMIT, () -> {
                 try {
                     return Optional.of(masters.grpc(first).assign(AssignRequest.newBuilder().setCount(1).build()).getFid());
                 } catch (StatusRuntimeException notYet) {
@@ -91,34 +91,34 @@ class MasterFollowerServerTest {
                 }
             });
             String volume = fid.substring(0, fid.indexOf(','));
-            Await.until("its map is complete", ThreeMasters.LIMIT, () -> get(follower, "/readyz").statusCode() == 200);
-            Await.until("what came later was told", ThreeMasters.LIMIT, () -> !get(follower, "/cluster/status").body()
+            Await.until("the follower's map is complete", ThreeMasters.LIMIT, () -> get(follower, "/readyz").statusCode() == 200);
+            Await.until("the follower receives later changes", ThreeMasters.LIMIT, () -> !get(follower, "/cluster/status").body()
                     .contains("\"Volumes\":0}"));
             assertFound(follower, grpc, server, volume, fid);
-            assertThat(get(follower, "/dir/lookup?volumeId=4000").statusCode()).as("the masters said so").isEqualTo(404);
+            assertThat(get(follower, "/dir/lookup?volumeId=4000").statusCode()).as("confirmed by the masters").isEqualTo(404);
             assertThat(get(follower, "/4000,01637037d6").statusCode()).isEqualTo(404);
             assertThat(grpc.lookupVolume(ask("4000")).getVolumeIdLocations(0).getError()).contains("not found");
             assertThat(get(follower, "/dir/lookup?volumeId=pictures").statusCode()).isEqualTo(404);
 
             assertThat(get(follower, "/dir/assign").statusCode()).isEqualTo(406);
             assertThat(get(follower, "/dir/assign").body()).contains("master.follower").contains(masters.address(first).http());
-            assertThat(get(follower, "/").body()).contains("no vote").contains(masters.address(first).http());
+            assertThat(get(follower, "/").body()).contains("does not vote").contains(masters.address(first).http());
             assertThatThrownBy(() -> grpc.assign(AssignRequest.getDefaultInstance())).hasMessageContaining("Not current leader");
             assertThat(grpc.getMasterConfiguration(GetMasterConfigurationRequest.getDefaultInstance()).getLeader())
                     .as("so that clients find the leader").isEqualTo(masters.address(first).withBothPorts());
             assertThat(masters.grpc(first).raftListClusterServers(RaftListClusterServersRequest.getDefaultInstance())
-                    .getClusterServersList()).as("it is no member").hasSize(3)
+                    .getClusterServersList()).as("the follower is not a member").hasSize(3)
                     .noneMatch(member -> member.getId().startsWith(follower.address().http()));
 
             masters.stop(first);
             assertFound(follower, grpc, server, volume, fid);
             int second = masters.leader();
             assertFound(follower, grpc, server, volume, fid);
-            Await.until("it follows the next one", ThreeMasters.LIMIT, () -> get(follower, "/cluster/status").body()
+            Await.until("the follower switches to the new leader", ThreeMasters.LIMIT, () -> get(follower, "/cluster/status").body()
                     .contains("\"Leader\":\"" + masters.address(second).withBothPorts() + "\""));
-            assertThat(get(follower, "/dir/lookup?volumeId=4000").statusCode()).as("the server that was up may have it").isEqualTo(503);
+            assertThat(get(follower, "/dir/lookup?volumeId=4000").statusCode()).as("a previously live server may still have it").isEqualTo(503);
             masters.connectToLeader(server);
-            Await.until("the next leader has heard what all servers have", ThreeMasters.LIMIT,
+            Await.until("the new leader has reports from all servers", ThreeMasters.LIMIT,
                     () -> get(follower, "/dir/lookup?volumeId=4000").statusCode() == 404);
 
             for (int i = 0; i < 3; i++) masters.stop(i);

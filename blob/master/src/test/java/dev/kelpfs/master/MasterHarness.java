@@ -118,7 +118,7 @@ final class MasterHarness implements AutoCloseable {
 
     /** Waits until the master knows this many copies of volumes. The servers have a new volume a moment earlier. */
     void awaitCopies(long expected) throws Exception {
-        Await.until("the master knows " + expected + " copies", Duration.ofSeconds(60), () -> grpc()
+        Await.until("the master knows " + expected + " replicas", Duration.ofSeconds(60), () -> grpc()
                 .volumeList(VolumeListRequest.getDefaultInstance()).getTopologyInfo().getDiskInfosMap().values().stream()
                 .mapToLong(DiskInfo::getVolumeCount).sum() == expected);
     }

@@ -83,7 +83,7 @@ public final class MasterParts {
     }
 
     private static final class NoChanges implements MemberChanges {
-        private static final String REASON = "members do not change here";
+        private static final String REASON = "membership changes are not supported in simulations";
 
         @Override
         public void add(ServerAddress newcomer) throws IOException {

@@ -115,7 +115,7 @@ class MasterServerTest {
         server.connect(harness.address());
         server.send(server.full().setMaxFileKey(5_000_000));
         server.awaitResponse();
-        Await.until("keys lie above what was seen", TIMEOUT, () ->
+        Await.until("new keys exceed the reported key", TIMEOUT, () ->
                 FileId.parse(harness.grpc().assign(AssignRequest.getDefaultInstance()).getFid()).key().bits() > 5_000_000L + (1L << 32));
     }
 
@@ -125,7 +125,7 @@ class MasterServerTest {
         server.addUnserved(7);
         server.join(harness.address());
         // Growth waits for a while, because more servers of the old cluster may connect.
-        Await.until("a volume was made", TIMEOUT, () -> assign("").statusCode() == 200);
+        Await.until("a volume is created", TIMEOUT, () -> assign("").statusCode() == 200);
         assertThat(server.volumes.keySet()).allMatch(id -> id > 7);
     }
 
@@ -151,7 +151,7 @@ class MasterServerTest {
         harness.restart();
         assertThat(harness.get("/dir/lookup?volumeId=999").statusCode()).isEqualTo(503);
         server.join(harness.address());
-        Await.until("it is known to be missing", TIMEOUT, () -> harness.get("/dir/lookup?volumeId=999").statusCode() == 404);
+        Await.until("the volume is reported as not found", TIMEOUT, () -> harness.get("/dir/lookup?volumeId=999").statusCode() == 404);
     }
 
     @Test
@@ -164,15 +164,15 @@ class MasterServerTest {
                 + server.url() + "\",\"publicUrl\":\"" + server.url() + "\",\"dataCenter\":\"dc1\",\"grpcPort\":"
                 + server.full().getGrpcPort() + "}]}");
         server.disconnect();
-        Await.until("the volume is away", TIMEOUT, () -> harness.get("/dir/lookup?volumeId=1").statusCode() == 503);
+        Await.until("the volume is unavailable", TIMEOUT, () -> harness.get("/dir/lookup?volumeId=1").statusCode() == 503);
         assertThat(harness.get("/dir/lookup?volumeId=1").body())
-                .startsWith("{\"volumeOrFileId\":\"1\",\"error\":\"volume id 1 is on ")
-                .endsWith(", and none of these is connected; start one\"}");
+                .startsWith("{\"volumeOrFileId\":\"1\",\"error\":\"volume id 1 is only on disconnected servers (")
+                .endsWith("); start one of them\"}");
         LookupVolumeRequest byGrpc = LookupVolumeRequest.newBuilder().addVolumeOrFileIds("1").build();
         assertThat(harness.grpc().lookupVolume(byGrpc).getVolumeIdLocations(0).getError())
-                .startsWith("volume id 1 is on ").endsWith(", and none of these is connected; start one");
+                .startsWith("volume id 1 is only on disconnected servers (").endsWith("); start one of them");
         server.connect(harness.address());
-        Await.until("it is back", TIMEOUT, () -> harness.get("/dir/lookup?volumeId=1").statusCode() == 200);
+        Await.until("the volume is available again", TIMEOUT, () -> harness.get("/dir/lookup?volumeId=1").statusCode() == 200);
         assertThat(assign("").statusCode()).isEqualTo(200);
     }
 
@@ -203,7 +203,7 @@ class MasterServerTest {
             assertThat(refused.body()).as(hostile).startsWith("{\"error\":\"").contains("collection name").hasSizeLessThan(300);
         }
         assertThatThrownBy(() -> harness.grpc().assign(AssignRequest.newBuilder().setCollection("x".repeat(1 << 20)).build()))
-                .hasMessageContaining("collection names have at most").message().hasSizeLessThan(300);
+                .hasMessageContaining("collection name exceeds").message().hasSizeLessThan(300);
         assertThat(assign("?count=abc").statusCode()).isEqualTo(406);
         assertThatThrownBy(() -> harness.grpc().assign(AssignRequest.newBuilder().setTtl("x").build()))
                 .isInstanceOfSatisfying(StatusRuntimeException.class,
@@ -239,9 +239,9 @@ class MasterServerTest {
     void theStatusPageListsServersThatAreDown() throws Exception {
         FakeVolumeServer server = harness.connected("a", "r1", 100);
         assign("");
-        assertThat(harness.get("/").body()).contains(server.url()).doesNotContain("that are down");
+        assertThat(harness.get("/").body()).contains(server.url()).doesNotContain("Offline volume servers");
         server.disconnect();
-        Await.until("it is down", Duration.ofSeconds(60), () -> harness.get("/").body().contains("Volume servers that are down"));
+        Await.until("the server is listed as offline", Duration.ofSeconds(60), () -> harness.get("/").body().contains("Offline volume servers"));
         assertThat(harness.get("/").body()).containsPattern("<td>" + server.url() + "</td><td>[1-9]");
     }
 

@@ -23,7 +23,7 @@ class MortalDisk extends ForwardingDisk {
     }
 
     private void change() throws IOException {
-        if (callsLeft.decrementAndGet() <= 0) throw new IOException("the process died as planned");
+        if (callsLeft.decrementAndGet() <= 0) throw new IOException("simulated process crash");
     }
 
     @Override

@@ -33,7 +33,7 @@ class RemovedMasterTest {
             masters.grpc(leader).raftRemoveServer(removal);
             saysThatItIsOut(masters, out, leader);
             assertThatThrownBy(() -> masters.grpc(leader).raftRemoveServer(removal))
-                    .isInstanceOf(StatusRuntimeException.class).hasMessageContaining("is no member");
+                    .isInstanceOf(StatusRuntimeException.class).hasMessageContaining("is not a member");
 
             HttpResponse<String> refused = masters.get(out, "/dir/assign");
             assertThat(refused.statusCode()).isEqualTo(503);
@@ -58,15 +58,15 @@ class RemovedMasterTest {
 
             masters.grpc(next).raftAddServer(RaftAddServerRequest.newBuilder().setId(name).build());
             assertThat(members(masters, next)).isEqualTo(3);
-            Await.until("it takes part again", ThreeMasters.LIMIT, () -> masters.get(out, "/readyz").statusCode() == 200
+            Await.until("the master is ready again", ThreeMasters.LIMIT, () -> masters.get(out, "/readyz").statusCode() == 200
                     && !masters.get(out, "/cluster/status").body().contains("WaitsFor"));
         }
     }
 
     private static void saysThatItIsOut(ThreeMasters masters, int out, int leader) throws Exception {
-        Await.until("it says that it is no member, who leads, and what to type", ThreeMasters.LIMIT, () -> {
+        Await.until("the master reports its removal, the leader and the command to rejoin", ThreeMasters.LIMIT, () -> {
             String status = masters.get(out, "/cluster/status").body();
-            return status.contains("no longer a member") && status.contains("led by " + masters.address(leader).http())
+            return status.contains("no longer a member") && status.contains("and leader " + masters.address(leader).http())
                     && status.contains("cluster.raft.add -id=" + masters.address(out).http());
         });
         assertThat(masters.get(out, "/readyz").statusCode()).isEqualTo(503);

@@ -39,10 +39,10 @@ class SilentServerTest {
         var refused = harness.get("/dir/assign?replication=001");
         assertThat(refused.statusCode()).as(refused.body()).isEqualTo(503);
         assertThat(refused.headers().firstValue("Retry-After")).contains("1");
-        assertThat(refused.body()).containsPattern("volume server b has sent no heartbeat for [2-5]\\d s");
+        assertThat(refused.body()).containsPattern("volume server b has not sent a heartbeat for [2-5]\\d s");
         assertThat(harness.get("/vol/grow?count=1&replication=001").body())
-                .containsPattern("volume server b has sent no heartbeat for [2-5]\\d s");
-        assertThat(harness.get("/dir/assign").statusCode()).as("others do without it").isEqualTo(200);
+                .containsPattern("volume server b has not sent a heartbeat for [2-5]\\d s");
+        assertThat(harness.get("/dir/assign").statusCode()).as("requests that do not need it succeed").isEqualTo(200);
         assertThat(b.volumes).isEmpty();
     }
 
@@ -50,7 +50,7 @@ class SilentServerTest {
     void itReceivesWritesAgainAfterItsNextHeartbeat() throws Exception {
         assertThat(harness.get("/dir/assign?replication=001").statusCode()).isEqualTo(503);
         b.send(b.full());
-        Await.until("b is written to", TIMEOUT, () -> harness.get("/dir/assign?replication=001").statusCode() == 200);
+        Await.until("b receives writes", TIMEOUT, () -> harness.get("/dir/assign?replication=001").statusCode() == 200);
         assertThat(b.volumes).isNotEmpty();
     }
 
@@ -59,7 +59,7 @@ class SilentServerTest {
         // After a minute without heartbeats. The next one of a must come in time on a busy machine, too.
         harness.skip(Duration.ofSeconds(42));
         a.send(a.full());
-        Await.until("b is given up", TIMEOUT, () -> harness.get("/dir/assign?replication=001").statusCode() == 406);
-        assertThat(harness.get("/dir/assign?replication=001").body()).contains("replication 001 needs 2 servers on one rack, 1 is known");
+        Await.until("b is removed", TIMEOUT, () -> harness.get("/dir/assign?replication=001").statusCode() == 406);
+        assertThat(harness.get("/dir/assign?replication=001").body()).contains("replication 001 needs 2 servers in one rack, 1 is known");
     }
 }

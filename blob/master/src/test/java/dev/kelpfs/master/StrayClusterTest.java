@@ -33,9 +33,9 @@ class StrayClusterTest {
             // With the first cluster in its -peers it asks to join, and both clusters stay as they are.
             masters.stop(1);
             masters.start(1, 0, 0, 1);
-            Await.until("the stray one leads its own", ThreeMasters.LIMIT,
+            Await.until("the stray master leads its own cluster", ThreeMasters.LIMIT,
                     () -> masters.get(1, "/cluster/status").body().contains("\"IsLeader\":true"));
-            Await.until("the status of the stray one names the other cluster", ThreeMasters.LIMIT,
+            Await.until("the stray master's status reports the other cluster", ThreeMasters.LIMIT,
                     () -> masters.get(1, "/cluster/status").body().contains(masters.address(0).http() + " (cluster " + first + ")"));
             assertThat(masters.clusterId(1)).isEqualTo(secondCluster);
             assertThat(masters.clusterId(0)).isEqualTo(first);

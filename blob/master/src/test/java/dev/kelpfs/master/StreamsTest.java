@@ -121,7 +121,7 @@ class StreamsTest {
         assertThat(kelpClient.poll(60, TimeUnit.SECONDS)).isEqualTo(KeepConnectedResponse.getDefaultInstance());
         assertThat(referenceClient.poll(60, TimeUnit.SECONDS).getVolumeLocation().getUrl()).isNotEmpty();
         follow("filer", "f1:8888", new LinkedBlockingQueue<>());
-        assertThat(referenceClient.poll(60, TimeUnit.SECONDS).hasClusterNodeUpdate()).as("the next is a change").isTrue();
+        assertThat(referenceClient.poll(60, TimeUnit.SECONDS).hasClusterNodeUpdate()).as("the next message is an update").isTrue();
     }
 
     @Test
@@ -169,7 +169,7 @@ class StreamsTest {
             follow("broker", "", seen);
             assertThat(seen.poll(60, TimeUnit.SECONDS)).isNotNull();
         }
-        Await.until("all are known", Duration.ofSeconds(60), () -> members("filer", 0).size() == 5 && members("broker", 0).size() == 2);
+        Await.until("all members are registered", Duration.ofSeconds(60), () -> members("filer", 0).size() == 5 && members("broker", 0).size() == 2);
         assertThat(members("filer", 3)).hasSize(3).doesNotHaveDuplicates();
         assertThat(members("filer", 9)).hasSize(5);
     }
@@ -182,7 +182,7 @@ class StreamsTest {
     private static LockRingUpdate nextRingUpdate(BlockingQueue<KeepConnectedResponse> seen) throws InterruptedException {
         while (true) {
             KeepConnectedResponse message = seen.poll(60, TimeUnit.SECONDS);
-            assertThat(message).as("a lock ring comes").isNotNull();
+            assertThat(message).as("a lock ring update arrives").isNotNull();
             if (message.hasLockRingUpdate()) return message.getLockRingUpdate();
         }
     }
@@ -229,7 +229,7 @@ class StreamsTest {
         long before = newKey();
         for (int i = 0; i < requests; i++) stream.onNext(AssignRequest.newBuilder().setCount(1).build());
         AtomicLong last = new AtomicLong(before);
-        Await.until("nothing more is given out", Duration.ofSeconds(60), () -> {
+        Await.until("key allocation stalls", Duration.ofSeconds(60), () -> {
             Thread.sleep(300);
             long now = newKey();
             return now - last.getAndSet(now) == 1 && now > before + 2;

@@ -85,10 +85,10 @@ class SubmitTest {
         String file = "--x\r\nContent-Disposition: form-data; name=\"f\"; filename=\"a\"\r\n\r\none\r\n";
         String field = "--x\r\nContent-Disposition: form-data; name=\"ttl\"\r\n\r\n1d\r\n";
         String type = "multipart/form-data; boundary=x";
-        assertThat(submit("/submit", type, file + file + "--x--\r\n").body()).contains("several files");
+        assertThat(submit("/submit", type, file + file + "--x--\r\n").body()).contains("multiple files");
         assertThat(submit("/submit", type, file + field + "--x--\r\n").body()).contains("?ttl=");
         assertThat(submit("/submit", type, field + file + "--x--\r\n").body()).contains("?ttl=");
-        assertThat(submit("/submit?TTL=1d", type, file + "--x--\r\n").body()).contains("write ttl");
+        assertThat(submit("/submit?TTL=1d", type, file + "--x--\r\n").body()).contains("use ttl");
         HttpResponse<String> part = harness.send(HttpRequest.newBuilder(harness.uri("/submit"))
                 .header("Content-Type", "a/b").header("Content-Range", "bytes 5-9/10").POST(BodyPublishers.ofString("hello")));
         assertThat(part.body()).contains("Content-Range");
@@ -97,9 +97,9 @@ class SubmitTest {
 
     @Test
     void requestsWithoutAFileAreRefused() throws Exception {
-        assertThat(submit("/submit", "application/X-WWW-Form-Urlencoded", "a=b").body()).contains("holds no file");
+        assertThat(submit("/submit", "application/X-WWW-Form-Urlencoded", "a=b").body()).contains("cannot contain a file");
         assertThat(submit("/submit", "multipart/form-data", "x").statusCode()).isEqualTo(400);
-        assertThat(submit("/submit", "multipart/form-data; boundary=x", "--x--\r\n").body()).contains("has no part");
+        assertThat(submit("/submit", "multipart/form-data; boundary=x", "--x--\r\n").body()).contains("has no parts");
         HttpResponse<String> untyped = harness.send(HttpRequest.newBuilder(harness.uri("/submit")).POST(BodyPublishers.ofString("x")));
         assertThat(untyped.statusCode()).isEqualTo(400);
         assertThat(untyped.body()).isEqualTo("{\"error\":\"request Content-Type isn't multipart/form-data\"}");
@@ -134,7 +134,7 @@ class SubmitTest {
     /** The next upload that was received. */
     private Stored stored() throws InterruptedException {
         Stored next = stored.poll(60, TimeUnit.SECONDS);
-        assertThat(next).as("a file came").isNotNull();
+        assertThat(next).as("a file arrives").isNotNull();
         return next;
     }
 

@@ -136,7 +136,7 @@ final class ThreeMasters implements AutoCloseable {
 
     /** The master that reports itself as the leader. */
     int leader() throws InterruptedException {
-        return Await.value("a master leads", LIMIT, () -> {
+        return Await.value("a leader is elected", LIMIT, () -> {
             for (int i = 0; i < masters.size(); i++) {
                 if (masters.get(i) != null && get(i, "/cluster/status").body().contains("\"IsLeader\":true")) return Optional.of(i);
             }
@@ -150,7 +150,7 @@ final class ThreeMasters implements AutoCloseable {
      * @return the leader that accepted the server
      */
     int connectToLeader(FakeVolumeServer server) throws InterruptedException {
-        return Await.value("a leader takes the volume server", LIMIT, () -> {
+        return Await.value("a leader accepts the volume server", LIMIT, () -> {
             int index = leader();
             return server.tryConnect(address(index)) ? Optional.of(index) : Optional.empty();
         });
@@ -196,7 +196,7 @@ final class ThreeMasters implements AutoCloseable {
     void transferLeadership(int through, int next) throws InterruptedException {
         RaftLeadershipTransferRequest request =
                 RaftLeadershipTransferRequest.newBuilder().setTargetId(address(next).http()).build();
-        Await.until("the one that was named leads", LIMIT, () -> {
+        Await.until("the target is the leader", LIMIT, () -> {
             if (leader() != next) grpc(through).raftLeadershipTransfer(request);
             return leader() == next;
         });

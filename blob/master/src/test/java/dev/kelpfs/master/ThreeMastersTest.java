@@ -68,7 +68,7 @@ class ThreeMastersTest {
     void aMasterAloneReportsTheMissingMasters(TestDirectory directory) throws Exception {
         try (ThreeMasters others = new ThreeMasters(directory)) {
             others.start(2, 0);
-            Await.until("it names the first one", ThreeMasters.LIMIT,
+            Await.until("the status lists the first master as missing", ThreeMasters.LIMIT,
                     () -> others.get(2, "/cluster/status").body().contains(others.address(0).http()));
             assertThat(others.get(2, "/readyz").statusCode()).isEqualTo(503);
         }
@@ -80,7 +80,7 @@ class ThreeMastersTest {
             int index = i;
             String volume = assignOverHttp(i);
             assertThat(masters.get(i, "/dir/lookup?volumeId=" + volume).body()).contains(server.url());
-            Await.until("the leader has heard what all servers have", ThreeMasters.LIMIT,
+            Await.until("the leader has reports from all servers", ThreeMasters.LIMIT,
                     () -> masters.get(index, "/dir/lookup?volumeId=4000").statusCode() == 404);
         }
         String fid = masters.grpc(follower).assign(AssignRequest.newBuilder().setCount(1).build()).getFid();
@@ -117,21 +117,21 @@ class ThreeMastersTest {
         masters.stop(gone);
         int next = masters.leader();
         assertThat(next).isNotEqualTo(gone);
-        Await.until("the next leader remembers the filer", ThreeMasters.LIMIT, () -> filers(next).equals(List.of(away)));
+        Await.until("the new leader remembers the filer", ThreeMasters.LIMIT, () -> filers(next).equals(List.of(away)));
         assignOverHttp(next);
         // A server that is only presumed to be up counts as down after a while, however slow this machine is.
         masters.connectToLeader(server);
         itsAbsenceIsShown(gone);
 
         masters.start(gone, 1);
-        Await.until("it is a member again", ThreeMasters.LIMIT, () -> masters.get(gone, "/readyz").statusCode() == 200
+        Await.until("the master is a member again", ThreeMasters.LIMIT, () -> masters.get(gone, "/readyz").statusCode() == 200
                 && !masters.get(gone, "/cluster/status").body().contains("WaitsFor"));
         assertThat(members(gone)).hasSize(3);
-        Await.until("no master is behind any more", ThreeMasters.LIMIT, () -> {
+        Await.until("all masters have caught up", ThreeMasters.LIMIT, () -> {
             int now = masters.leader();
             String status = masters.get(now, "/cluster/status").body();
             return status.split("\"EntriesBehind\":0,\"SilentMillis\"", -1).length == 3
-                    && !masters.get(now, "/ui/index.html").body().contains("does not answer");
+                    && !masters.get(now, "/ui/index.html").body().contains("not responding");
         });
         assignOverHttp(gone);
         assertThat(masters.get(gone, "/dir/lookup?volumeId=" + volume).body()).contains(server.url());
@@ -142,9 +142,9 @@ class ThreeMastersTest {
         StreamObserver<KeepConnectedRequest> filer = SeaweedGrpc.newStub(masters.channel(leader))
                 .keepConnected(new Recorder<>(new LinkedBlockingQueue<>(), new LinkedBlockingQueue<>()));
         filer.onNext(KeepConnectedRequest.newBuilder().setClientType("filer").setFilerGroup("old").setClientAddress("f:8888").build());
-        Await.until("it is known", ThreeMasters.LIMIT, () -> !filers(leader).isEmpty());
+        Await.until("the filer is registered", ThreeMasters.LIMIT, () -> !filers(leader).isEmpty());
         filer.onCompleted();
-        Await.until("its going is known", ThreeMasters.LIMIT, () -> filers(leader).getFirst().getAwaySinceEpochSeconds() > 0);
+        Await.until("the filer is marked offline", ThreeMasters.LIMIT, () -> filers(leader).getFirst().getAwaySinceEpochSeconds() > 0);
         return filers(leader).getFirst();
     }
 
@@ -154,9 +154,9 @@ class ThreeMastersTest {
     }
 
     private static void itsAbsenceIsShown(int gone) throws InterruptedException {
-        Await.until("the leader's page names the one that is gone", ThreeMasters.LIMIT,
-                () -> masters.get(masters.leader(), "/ui/index.html").body().contains("does not answer"));
-        Await.until("its status says how far behind that one is", ThreeMasters.LIMIT, () -> {
+        Await.until("the leader's page shows the stopped master", ThreeMasters.LIMIT,
+                () -> masters.get(masters.leader(), "/ui/index.html").body().contains("not responding"));
+        Await.until("the leader's status shows the stopped master's lag", ThreeMasters.LIMIT, () -> {
             int now = masters.leader();
             String status = masters.get(now, "/cluster/status").body();
             return status.contains("{\"Address\":\"" + masters.address(now).http() + "\",\"Leads\":true,\"EntriesBehind\":0}")

@@ -56,7 +56,7 @@ class UnreachableServerTest {
         FakeVolumeServer silent = silent("silent", "r1");
         AssignResponse assigned = assignAsClientsDo("", "001");
         assertThat(Set.of(assigned.getLocation().getUrl(), assigned.getReplicas(0).getUrl())).containsExactlyInAnyOrder(a.url(), b.url());
-        Await.until("all are made", TIMEOUT, () -> a.volumes.size() == 6 && b.volumes.size() == 6);
+        Await.until("all volumes are created", TIMEOUT, () -> a.volumes.size() == 6 && b.volumes.size() == 6);
         assertThat(new TreeSet<>(a.volumes.keySet())).containsExactly(1, 2, 3, 4, 5, 6);
         assertThat(silent.volumes).isEmpty();
     }
@@ -76,7 +76,7 @@ class UnreachableServerTest {
             assertThat(one.get(60, TimeUnit.SECONDS).getLocation().getUrl()).isEqualTo(good.url());
         }
         Await.until("every layout has its volume", TIMEOUT, () -> good.volumes.size() == 8);
-        assertThat(new TreeSet<>(good.volumes.keySet()).last()).as("no id was spent in vain").isEqualTo(8);
+        assertThat(new TreeSet<>(good.volumes.keySet()).last()).as("no id was wasted").isEqualTo(8);
     }
 
     @Test
@@ -84,20 +84,20 @@ class UnreachableServerTest {
         harness.connected("a", "r1", 100);
         silent("silent", "r1");
         // On a busy machine, the first answer may be that volumes are still being made.
-        Await.until("the server is named", TIMEOUT, () -> {
+        Await.until("the error names the server", TIMEOUT, () -> {
             var answer = harness.get("/dir/assign?replication=001");
             assertThat(answer.statusCode()).isEqualTo(503);
             assertThat(answer.headers().firstValue("Retry-After")).contains("1");
-            return answer.body().contains("silent does not answer");
+            return answer.body().contains("silent is not responding");
         });
-        assertThat(harness.get("/vol/grow?count=1&dataNode=silent").body()).contains("silent does not answer");
+        assertThat(harness.get("/vol/grow?count=1&dataNode=silent").body()).contains("silent is not responding");
     }
 
     @Test
     void growthReportsServersThatDidNotRespond() throws Exception {
         for (int i = 0; i < 6; i++) silent("silent" + i, "r1");
         assertThat(harness.get("/vol/grow?count=1").body())
-                .contains("does not answer").contains("; and 2 more servers").doesNotContain("free slot");
+                .contains("is not responding").contains("; and 2 more servers").doesNotContain("free slot");
     }
 
     @Test
@@ -105,7 +105,7 @@ class UnreachableServerTest {
         FakeVolumeServer server = silent("a", "r1");
         assertThat(harness.get("/dir/assign").statusCode()).isEqualTo(503);
         server.disconnect();
-        Await.until("it is gone", TIMEOUT, () -> harness.get("/dir/status").body().contains("\"DataCenters\":null"));
+        Await.until("the server is disconnected", TIMEOUT, () -> harness.get("/dir/status").body().contains("\"DataCenters\":null"));
         server.reportGrpcPort(0);
         server.join(harness.address());
         assertThat(assignAsClientsDo("", "000").getFid()).isNotEmpty();

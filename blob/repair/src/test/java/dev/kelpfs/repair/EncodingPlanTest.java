@@ -41,8 +41,7 @@ class EncodingPlanTest {
         EncodingPlan plan = plan("000", ShardRatio.DEFAULT, 5);
         assertThat(plan.after()).isEqualTo(new FaultTolerance(1, 0, 0));
         assertThat(plan.after().covers(plan.before())).isTrue();
-        assertThat(plan).hasToString("volume 1: 10+4 shards on 5 servers, made on 10.0.0.0:8080; they survive the loss of any 1 server, "
-                + "its copies that of no server");
+        assertThat(plan).hasToString("volume 1: 10+4 shards on 5 servers, encoded on 10.0.0.0:8080;" + " shards tolerate the loss of any 1 server, replicas the loss of no server");
     }
 
     /** With three racks one has five shards, and only four may be lost. */

@@ -95,7 +95,7 @@ class ShardBalanceTest {
             VolumeShards[] then = after.entrySet().stream()
                     .map(entry -> new VolumeShards(new VolumeId(entry.getKey()), CollectionName.DEFAULT, entry.getValue()))
                     .toArray(VolumeShards[]::new);
-            assertThat(ShardBalance.plan(cluster(empty, then), _ -> true)).as("a second plan, round " + round).isEmpty();
+            assertThat(ShardBalance.plan(cluster(empty, then), _ -> true)).as("second plan, round " + round).isEmpty();
         }
     }
 

@@ -132,14 +132,13 @@ final class DataDirectory {
         SortedMap<VolumeId, VolumeName> names = new TreeMap<>();
         DirectoryScan found = scan();
         for (VolumeName name : found.lone()) {
-            refuse(name, files(name).dat() + " lies there without index and info file; if it is a volume of this server have weed fix"
-                    + " make its index, else move it away");
+            refuse(name, files(name).dat() + " has no index or info file; if it belongs to this server, rebuild its index with weed fix," + " otherwise move it elsewhere");
         }
         for (VolumeName name : found.names()) {
             if (found.coded().contains(name)) continue;
             VolumeName taken = names.putIfAbsent(name.id(), name);
             if (taken != null) {
-                refuse(name, "the directory holds " + taken + " as well, which has the same volume id; move one of them away");
+                refuse(name, "the directory also contains " + taken + ", which has the same volume id; move one of them elsewhere");
             }
         }
         names.keySet().removeAll(volumes.keySet());
@@ -150,10 +149,10 @@ final class DataDirectory {
             } catch (RefusedVolumeException refusal) {
                 refuse(name, String.valueOf(refusal.getMessage()));
             } catch (IOException failed) {
-                refuse(name, "it cannot be opened: " + failed.getMessage());
+                refuse(name, "failed to open: " + failed.getMessage());
             } catch (RuntimeException | Error unexpected) {
-                LOG.error("opening volume {} in {} failed with an unexpected error", name, options.path(), unexpected);
-                refuse(name, "it cannot be opened: " + unexpected);
+                LOG.error("unexpected error opening volume {} in {}", name, options.path(), unexpected);
+                refuse(name, "failed to open: " + unexpected);
             }
         });
     }
@@ -169,7 +168,7 @@ final class DataDirectory {
 
     /** Records that files of a volume are here which is not served, with the reason. */
     void refuse(VolumeName name, String reason) {
-        LOG.error("volume {} in {} is not served: {}", name, options.path(), reason);
+        LOG.error("not serving volume {} in {}: {}", name, options.path(), reason);
         refused.put(name, name + ": " + reason);
     }
 
@@ -210,12 +209,12 @@ final class DataDirectory {
     Optional<String> conflictReason(VolumeName requested) throws IOException {
         DirectoryScan found = scan();
         for (VolumeName name : found.lone()) {
-            if (name.id().equals(requested.id())) return Optional.of(files(name).dat() + " lies there, without index and info file");
+            if (name.id().equals(requested.id())) return Optional.of(files(name).dat() + " already exists without an index or info file");
         }
         return found.names().stream()
                 .filter(name -> name.id().equals(requested.id()) && !name.equals(requested))
                 .findFirst()
-                .map(name -> options.path() + " holds files of volume " + name + "; mount it, or move them away");
+                .map(name -> options.path() + " already contains files of volume " + name + "; mount it or move the files elsewhere");
     }
 
     /** Ids of volumes that have files here but are not served. */
@@ -264,7 +263,7 @@ final class DataDirectory {
             space = disk.space(options.path());
             return true;
         } catch (IOException failed) {
-            LOG.warn("free space of {} is not known: {}", options.path(), failed.getMessage());
+            LOG.warn("failed to read the free space of {}: {}", options.path(), failed.getMessage());
             return false;
         }
     }
@@ -275,8 +274,8 @@ final class DataDirectory {
         if (!nowLow) fullBelowBytes = 0;
         boolean hasChanged = nowLow != low;
         if (hasChanged) {
-            LOG.warn("disk of {} went from {} to {}: {} of {} bytes are free, the minimum is {}", options.path(),
-                    low ? "low" : "enough space", nowLow ? "low" : "enough space", space.freeBytes(), space.totalBytes(),
+            LOG.warn("disk space for {} changed from {} to {}: {} of {} bytes free, minimum is {}", options.path(),
+                    low ? "low" : "sufficient", nowLow ? "low" : "sufficient", space.freeBytes(), space.totalBytes(),
                     options.minFreeSpace());
         }
         low = nowLow;
@@ -295,7 +294,7 @@ final class DataDirectory {
                 applySpace();
             });
         } catch (RejectedExecutionException busy) {
-            LOG.debug("the next write that finds no room on the disk of {} tells it", options.path());
+            LOG.debug("disk queue for {} is full; deferring the space check to the next out-of-space write", options.path());
         }
     }
 
@@ -305,9 +304,7 @@ final class DataDirectory {
     }
 
     private String lowReason() {
-        return "the disk of " + options.path() + " has " + space.freeBytes() + " bytes free, "
-                + (fullBelowBytes > 0 ? "and a write found no room" : "had less than the minimum of " + options.minFreeSpace()
-                        + ", and takes writes again with " + options.minFreeSpace().enoughAgainBytes(space.totalBytes()));
+        return "the disk for " + options.path() + " has " + space.freeBytes() + " bytes free" + (fullBelowBytes > 0 ? " and a write ran out of space" : "; it fell below the minimum of " + options.minFreeSpace() + " and accepts writes again at " + options.minFreeSpace().enoughAgainBytes(space.totalBytes()) + " bytes free");
     }
 
     /** The reason if a file of this length would leave too little free space. Updates the free space. */
@@ -316,7 +313,7 @@ final class DataDirectory {
         DiskSpace now = space;
         DiskSpace spaceAfter = new DiskSpace(now.totalBytes(), Math.max(0, now.freeBytes() - bytes));
         if (bytes <= now.freeBytes() && !options.minFreeSpace().isViolatedBy(spaceAfter)) return Optional.empty();
-        return Optional.of(" has " + now.freeBytes() + " bytes free, of which a minimum of " + options.minFreeSpace() + " is kept");
+        return Optional.of(" has " + now.freeBytes() + " bytes free and must keep at least " + options.minFreeSpace() + " free");
     }
 
     boolean isLow() {
@@ -366,7 +363,7 @@ final class DataDirectory {
                 try {
                     volume.unmount(true);
                 } catch (IOException failed) {
-                    LOG.error("{}: its last writes may not survive a power loss: {}", volume, failed.getMessage());
+                    LOG.error("{}: recent writes may not survive a power loss: {}", volume, failed.getMessage());
                 }
             });
             volumes.clear();

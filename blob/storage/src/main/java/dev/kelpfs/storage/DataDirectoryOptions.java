@@ -14,7 +14,7 @@ public record DataDirectoryOptions(Path path, DiskType diskType, int maxVolumes,
     public static final int DEFAULT_MAX_VOLUMES = 8;
 
     public DataDirectoryOptions {
-        if (maxVolumes < 0) throw new IllegalArgumentException("most volumes of " + path + " must not be negative, got " + maxVolumes);
+        if (maxVolumes < 0) throw new IllegalArgumentException("max volume count for " + path + " must not be negative, got " + maxVolumes);
         tags = List.copyOf(tags);
     }
 

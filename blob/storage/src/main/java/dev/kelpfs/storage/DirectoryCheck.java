@@ -12,14 +12,14 @@ public final class DirectoryCheck {
     /** Why no volumes can be served from a directory; empty if nothing speaks against it. */
     public static Optional<String> problem(Disk disk, Path directory) {
         if (!disk.isDirectory(directory)) {
-            return Optional.of("data directory " + directory + " does not exist or is no directory; create it first");
+            return Optional.of("data directory " + directory + " does not exist or is not a directory; create it first");
         }
-        if (!disk.isWritable(directory)) return Optional.of("data directory " + directory + " is not writable for this process");
+        if (!disk.isWritable(directory)) return Optional.of("data directory " + directory + " is not writable by this process");
         try {
             disk.list(directory);
             return Optional.empty();
         } catch (IOException failed) {
-            return Optional.of("data directory " + directory + " cannot be read: " + failed.getMessage());
+            return Optional.of("cannot read data directory " + directory + ": " + failed.getMessage());
         }
     }
 

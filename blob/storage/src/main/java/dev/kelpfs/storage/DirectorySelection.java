@@ -27,7 +27,7 @@ sealed interface DirectorySelection {
             if (taken.isPresent()) return new Taken(taken.get());
             if (directory.find(name.id()).contains(name)) holders.add(directory);
         }
-        if (holders.size() > 1) return new Taken("several directories hold files of volume " + name + "; mount it, or move them away");
+        if (holders.size() > 1) return new Taken("multiple directories contain files of volume " + name + "; mount it or move the files elsewhere");
         List<String> reasons = new ArrayList<>();
         return (holders.isEmpty() ? directories : holders).stream()
                 .filter(directory -> {
@@ -45,11 +45,11 @@ sealed interface DirectorySelection {
             boolean reserving) {
         DataDirectoryOptions options = directory.options();
         if (!options.diskType().equals(type)) {
-            return Optional.of(" has disk type " + options.diskType().readable() + ", wanted is " + type.readable());
+            return Optional.of(" has disk type " + options.diskType().readable() + ", but " + type.readable() + " was requested");
         }
-        if (directory.isLow()) return Optional.of(" has had less free space than its minimum of " + options.minFreeSpace());
+        if (directory.isLow()) return Optional.of(" fell below its minimum free space of " + options.minFreeSpace());
         int mounted = directory.volumes().size();
         if (mounted - removedVolumes < directory.effectiveMaxVolumes(sizeLimitBytes, reserving)) return Optional.empty();
-        return Optional.of(" holds " + mounted + " volumes already, its most");
+        return Optional.of(" is at its limit of " + mounted + " volumes");
     }
 }

@@ -63,7 +63,7 @@ public final class IncomingVolume implements AutoCloseable {
         try {
             incoming.remove();
         } catch (IOException failed) {
-            LOG.warn("{} of an incomplete copy could not be deleted; the next start deletes it: {}", files().dat(), failed.getMessage());
+            LOG.warn("failed to delete {} from an incomplete copy; it will be deleted on the next start: {}", files().dat(), failed.getMessage());
         } finally {
             store.ended(this);
         }

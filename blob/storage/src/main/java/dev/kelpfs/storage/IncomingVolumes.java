@@ -42,14 +42,14 @@ final class IncomingVolumes {
     }
 
     ReceiveResult receive(VolumeName name, DiskType type, long bytes, long sizeLimitBytes, boolean reserving) throws IOException {
-        if (has(name.id())) return new ReceiveResult.Taken("another copy of volume " + name.id() + " is coming to this server already");
+        if (has(name.id())) return new ReceiveResult.Taken("this server is already receiving a copy of volume " + name.id());
         Optional<Volume> old = store.volume(name.id());
         for (DataDirectory directory : directories) {
             for (VolumeName found : directory.find(name.id())) {
                 if (old.isPresent() && found.equals(old.get().files().name())) continue;
                 Optional<String> remains = VolumeOpener.describeFiles(directory.disk(), directory.files(found));
                 if (remains.isEmpty()) continue;
-                return new ReceiveResult.Taken("this server has a volume " + found + " that it does not serve: " + remains.get());
+                return new ReceiveResult.Taken("this server has unserved files for volume " + found + ": " + remains.get());
             }
         }
         List<String> reasons = new ArrayList<>();
@@ -94,7 +94,7 @@ final class IncomingVolumes {
 
     /** @throws IOException if the volume was deleted while its copy was received */
     void check(IncomingVolume volume) throws IOException {
-        if (incoming.get(volume.id()) != volume) throw new IllegalStateException("the copy of volume " + volume.id() + " is over");
-        if (volume.isDeleted()) throw new IOException("volume " + volume.id() + " was deleted while its copy came");
+        if (incoming.get(volume.id()) != volume) throw new IllegalStateException("the transfer of volume " + volume.id() + " has already ended");
+        if (volume.isDeleted()) throw new IOException("volume " + volume.id() + " was deleted during the transfer");
     }
 }

@@ -52,7 +52,7 @@ final class ParallelTasks {
             thread.join();
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while volumes were loaded", stop);
+            throw new IOException("interrupted while loading volumes", stop);
         }
     }
 

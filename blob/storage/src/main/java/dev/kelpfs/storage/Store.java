@@ -130,7 +130,7 @@ public final class Store implements AutoCloseable {
                 if (refused.containsKey(name)) directory.refuse(name, refused.get(name));
             }
         }
-        log.info("{} volumes are mounted from {} directories", serving.size(), directories.size());
+        log.info("mounted {} volumes from {} directories", serving.size(), directories.size());
     }
 
     /** The volume of this id, if it is mounted. */
@@ -175,7 +175,7 @@ public final class Store implements AutoCloseable {
      * expiry.
      */
     public void volumeSizeLimit(long bytes, boolean reserving) {
-        if (bytes <= 0) throw new IllegalArgumentException("the size limit of volumes must be positive, got " + bytes);
+        if (bytes <= 0) throw new IllegalArgumentException("volume size limit must be positive, got " + bytes);
         this.sizeLimitBytes = bytes;
         this.sizeLimitKnown = true;
         this.reserving = reserving;
@@ -190,7 +190,7 @@ public final class Store implements AutoCloseable {
     public synchronized AllocateResult allocate(NewVolume request) throws IOException {
         Volume mounted = serving.get(request.id());
         if (mounted != null) return new AllocateResult.AlreadyMounted(mounted);
-        if (incoming.has(request.id())) return new AllocateResult.Taken("a copy of it is coming from another server");
+        if (incoming.has(request.id())) return new AllocateResult.Taken("a copy of this volume is being received from another server");
         return switch (DirectorySelection.of(directories, request, sizeLimitBytes, reserving)) {
             case DirectorySelection.Taken(String reason) -> new AllocateResult.Taken(reason);
             case DirectorySelection.None(String detail) -> new AllocateResult.NoRoom(detail);
@@ -218,7 +218,7 @@ public final class Store implements AutoCloseable {
     public synchronized MountResult mount(VolumeId id) throws IOException {
         Volume mounted = serving.get(id);
         if (mounted != null) return new MountResult.AlreadyMounted(mounted);
-        if (incoming.has(id)) return new MountResult.Refused("a copy of it is coming from another server");
+        if (incoming.has(id)) return new MountResult.Refused("a copy of this volume is being received from another server");
         for (DataDirectory directory : directories) {
             for (VolumeName name : directory.find(id)) {
                 try {
@@ -302,7 +302,7 @@ public final class Store implements AutoCloseable {
             incoming.ended(volume);
             mount(volume.id());
         }
-        return volume(volume.id()).orElseThrow(() -> new IOException("volume " + volume.id() + " was copied and cannot be mounted"));
+        return volume(volume.id()).orElseThrow(() -> new IOException("volume " + volume.id() + " was copied but cannot be mounted"));
     }
 
     synchronized void ended(IncomingVolume volume) {
@@ -400,7 +400,7 @@ public final class Store implements AutoCloseable {
                     && VolumeExpiry.isDeletable(volume.ttl(), numbers, now);
             // Checked again when writing is no longer possible: a file that was just stored postpones the expiry.
             if (!over.test(volume.numbers()) || !volume.unmountIf(over)) continue;
-            log.info("{} has expired, its TTL is {}", volume, volume.ttl());
+            log.info("{} has expired (TTL {})", volume, volume.ttl());
             delete(volume.id(), false);
             deleted.add(volume.id());
         }
@@ -464,7 +464,7 @@ public final class Store implements AutoCloseable {
         for (DataDirectory directory : directories) {
             if (directory.options().path().equals(volume.files().dataDirectory())) return directory;
         }
-        throw new IllegalArgumentException(volume + " is not of this store");
+        throw new IllegalArgumentException(volume + " does not belong to this store");
     }
 
     /** Unmounts all volumes, durably, and releases the directories. */

@@ -30,8 +30,8 @@ public record StoreOptions(
     public StoreOptions {
         directories = List.copyOf(directories);
         if (directories.isEmpty()) throw new IllegalArgumentException("a store needs at least one data directory");
-        if (threadsPerDisk < 1 || queuePerDisk < 1) throw new IllegalArgumentException("threads and queue must be positive");
-        if (lockWait.isNegative()) throw new IllegalArgumentException("negative wait " + lockWait);
+        if (threadsPerDisk < 1 || queuePerDisk < 1) throw new IllegalArgumentException("thread count and queue size must be positive");
+        if (lockWait.isNegative()) throw new IllegalArgumentException("lock wait must not be negative, got " + lockWait);
     }
 
     /** The default limits. */

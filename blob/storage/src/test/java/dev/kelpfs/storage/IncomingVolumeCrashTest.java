@@ -135,7 +135,7 @@ class IncomingVolumeCrashTest {
         for (int call = 1; call <= whole.calls(); call++) {
             FaultyDisk crashing = new FaultyDisk(replaces ? diskWith(1) : disk(), FaultPlan.crashAt(call, 1));
             boolean accepted = receive(crashing, copy);
-            check(crashing.afterProcessDeath(), before, after, accepted, "death of the process in call " + call);
+            check(crashing.afterProcessDeath(), before, after, accepted, "process crash in call " + call);
             SplittableRandom random = new SplittableRandom(call);
             for (int loss = 0; loss < LOSSES; loss++) {
                 check(crashing.afterPowerLoss(PowerLossChoices.random(random)), before, after, accepted,

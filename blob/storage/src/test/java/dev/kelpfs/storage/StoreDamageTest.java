@@ -87,7 +87,7 @@ class StoreDamageTest {
         Path damagedVolume = ONE.resolve("1." + suffix);
         byte[] good = files.get(damagedVolume);
         for (int length = 0; length < good.length; length++) {
-            check(damagedVolume, Arrays.copyOf(good, length), damagedVolume + " cut to " + length);
+            check(damagedVolume, Arrays.copyOf(good, length), damagedVolume + " truncated to " + length);
         }
     }
 
@@ -158,7 +158,7 @@ class StoreDamageTest {
             if (path.getFileName().toString().startsWith("2.")) assertThat(disk.snapshot().get(path)).as(description).startsWith(bytes);
         });
         try (Store store = open(disk)) {
-            assertServed(store, description + ", opened again");
+            assertServed(store, description + ", reopened");
             assertContent(store.volume(OTHER).orElseThrow(), 9, description);
         }
     }

@@ -165,14 +165,14 @@ class StoreDirectoriesTest {
         put(serving, 33);
         store.close();
         store = open(options(ONE), options(TWO));
-        assertThat(holds(store.volume(ID).orElseThrow(), 11)).as("now the other one").isTrue();
+        assertThat(holds(store.volume(ID).orElseThrow(), 11)).as("the other duplicate is served now").isTrue();
         assertThat(store.allocate(wanted(1, DiskType.HDD))).isInstanceOf(AllocateResult.AlreadyMounted.class);
 
         assertThat(store.unmount(ID)).isTrue();
         assertThat(store.volume(ID)).isEmpty();
         assertThat(store.report().directories()).allMatch(directory -> directory.volumes() == 0);
         assertThat(store.allocate(wanted(1, DiskType.HDD))).isInstanceOfSatisfying(AllocateResult.Taken.class,
-                taken -> assertThat(taken.reason()).contains("several directories", "1"));
+                taken -> assertThat(taken.reason()).contains("multiple directories", "1"));
         assertThat(disk.exists(ONE.resolve("1.dat"))).isTrue();
         assertThat(disk.exists(TWO.resolve("1.dat"))).isTrue();
         store.close();
@@ -195,9 +195,9 @@ class StoreDirectoriesTest {
             assertThat(allocate(store, id, SSD).files().dataDirectory()).as("volume %d", id).isEqualTo(expected);
         }
         assertThat(store.allocate(wanted(5, SSD))).isInstanceOfSatisfying(AllocateResult.NoRoom.class, none ->
-                assertThat(none.detail()).contains("/one has disk type hdd, wanted is ssd", "/two holds 2", "/three holds 2"));
+                assertThat(none.detail()).contains("/one has disk type hdd, but ssd was requested", "/two is at its limit of 2", "/three is at its limit of 2"));
         assertThat(store.allocate(wanted(5, NVME))).isInstanceOfSatisfying(AllocateResult.NoRoom.class, none ->
-                assertThat(none.detail()).contains("/one has disk type hdd, wanted is nvme", "/two has disk type ssd, wanted is nvme"));
+                assertThat(none.detail()).contains("/one has disk type hdd, but nvme was requested", "/two has disk type ssd, but nvme was requested"));
         assertThat(allocate(store, 5, DiskType.HDD).files().dataDirectory()).isEqualTo(ONE);
         assertThat(store.report().volumes()).extracting(VolumeReport::diskType)
                 .containsExactly(SSD, SSD, SSD, SSD, DiskType.HDD);
@@ -217,7 +217,7 @@ class StoreDirectoriesTest {
         delete(volume, 11);
         assertThat(vacuum.compact(volume, CompactOptions.DEFAULT, _ -> {})).isInstanceOf(CompactResult.Compacted.class);
         assertThat(vacuum.commit(volume)).isInstanceOf(CommitResult.Committed.class);
-        assertThat(bytes(ONE.resolve("1.idx"))).as("stays there").hasSize(16);
+        assertThat(bytes(ONE.resolve("1.idx"))).as("the index stays in the data directory").hasSize(16);
         // A new index file goes to the configured directory.
         put(allocate(store, 2, DiskType.HDD), 33);
         assertThat(disk.list(INDEX)).containsExactly("2.idx");
@@ -258,7 +258,7 @@ class StoreDirectoriesTest {
             Store store = open(new UnwritableFileDisk(disk, ONE.resolve("1.dat"), told), Optional.empty(), options(ONE));
             Volume volume = store.volume(ID).orElseThrow();
             String reason = volume.readOnly().writeRefusal().orElseThrow();
-            assertThat(reason).contains("/one/1.dat is not writable for this process");
+            assertThat(reason).contains("/one/1.dat is not writable by this process");
             assertThat(holds(volume, 11)).isTrue();
             assertThat(append(volume, 22)).isEqualTo(new AppendResult.ReadOnly(reason));
             assertThat(delete(volume, 11)).isEqualTo(new DeleteResult.ReadOnly(reason));
@@ -295,24 +295,24 @@ class StoreDirectoriesTest {
             AppendResult refused = append(volume, 22);
             assertThat(refused).isInstanceOfSatisfying(AppendResult.ReadOnly.class, why ->
                     assertThat(why.reason()).contains("/one", "bytes free", "minimum of 100000 bytes"));
-            assertThat(append(volume, 11)).as("an overwrite is one too").isEqualTo(refused);
+            assertThat(append(volume, 11)).as("overwrites are rejected too").isEqualTo(refused);
             assertThat(holds(volume, 22)).isFalse();
             assertThat(holds(volume, 11)).isTrue();
             assertThat(store.report().volumes().getFirst().readOnly()).isTrue();
             assertThat(delete(volume, 11)).isInstanceOf(DeleteResult.Deleted.class);
             assertThat(store.allocate(wanted(2, DiskType.HDD))).isInstanceOfSatisfying(AllocateResult.NoRoom.class,
-                    none -> assertThat(none.detail()).contains("/one has had less free space than its minimum of 100000 bytes"));
+                    none -> assertThat(none.detail()).contains("/one fell below its minimum free space of 100000 bytes"));
             store.close();
 
             Store again = open(options);
             volume = again.volume(ID).orElseThrow();
-            assertThat(append(volume, 22)).as("checked at the start too").isInstanceOf(AppendResult.ReadOnly.class);
+            assertThat(append(volume, 22)).as("also checked at startup").isInstanceOf(AppendResult.ReadOnly.class);
             filler.truncate(893_000);
             again.checkSpace();
-            assertThat(append(volume, 22)).as("a little above the minimum, which it would soon reach again")
+            assertThat(append(volume, 22)).as("only slightly above the minimum, which would soon be hit again")
                     .isInstanceOf(AppendResult.ReadOnly.class);
             filler.truncate(850_000);
-            assertThat(append(volume, 22)).as("nobody has looked").isInstanceOf(AppendResult.ReadOnly.class);
+            assertThat(append(volume, 22)).as("free space has not been rechecked yet").isInstanceOf(AppendResult.ReadOnly.class);
             again.checkSpace();
             put(volume, 22);
             allocate(again, 2, DiskType.HDD);

@@ -105,12 +105,12 @@ class StoreTest {
             assertThat(allocate(id).files().dataDirectory()).isEqualTo(expected);
         }
         assertThat(store.allocate(wanted(7, "", Ttl.NONE))).isInstanceOfSatisfying(AllocateResult.NoRoom.class,
-                refusal -> assertThat(refusal.detail()).contains("/one holds 3").contains("/two holds 3"));
+                refusal -> assertThat(refusal.detail()).contains("/one is at its limit of 3").contains("/two is at its limit of 3"));
         assertThat(store.allocate(wanted(3, "x", Ttl.NONE))).isInstanceOf(AllocateResult.AlreadyMounted.class);
         NewVolume onSsd = new NewVolume(new VolumeId(9), CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE,
                 new DiskType("ssd"), 0);
         assertThat(store.allocate(onSsd)).isInstanceOfSatisfying(AllocateResult.NoRoom.class,
-                refusal -> assertThat(refusal.detail()).contains("disk type hdd, wanted is ssd"));
+                refusal -> assertThat(refusal.detail()).contains("disk type hdd, but ssd was requested"));
     }
 
     @Test
@@ -216,8 +216,8 @@ class StoreTest {
                 text -> assertThat(text).startsWith("5: ").contains("erasure-coded"),
                 text -> assertThat(text).startsWith("8: ").contains("erasure-coded"),
                 text -> assertThat(text).startsWith("9: ").contains("remote tier"),
-                text -> assertThat(text).startsWith("10: ").contains("offsets of 5 bytes (large-disk build)"),
-                text -> assertThat(text).startsWith("6: ").contains("no superblock"));
+                text -> assertThat(text).startsWith("10: ").contains("5-byte offsets (large-disk build)"),
+                text -> assertThat(text).startsWith("6: ").contains("too short for a superblock"));
     }
 
     /** The remaining files are needed: for a tiered volume they say where its data are. */
@@ -352,7 +352,7 @@ class StoreTest {
         now.updateAndGet(instant -> instant.plus(Duration.ofMinutes(60)));
         put(old, 1, 1_000_000_000);
         put(future, 1, 4_000_000_000L);
-        assertThat(store.deleteExpired()).as("their files are new").isEmpty();
+        assertThat(store.deleteExpired()).as("their files were just written").isEmpty();
         now.updateAndGet(instant -> instant.plus(Duration.ofMinutes(34)));
         assertThat(store.deleteExpired()).containsExactlyInAnyOrder(new VolumeId(1), new VolumeId(2));
     }

@@ -88,7 +88,7 @@ class VanishedDataTest {
             assertThat(store.report().volumes()).extracting(VolumeReport::id).containsExactly(other.id());
             assertThat(volume.readOnly().reasons()).containsOnlyKeys(ReadOnlyCause.VANISHED);
             assertThat(put(volume, 2)).isInstanceOfSatisfying(AppendResult.ReadOnly.class,
-                    refusal -> assertThat(refusal.reason()).contains("/one/1.dat is not there any more", "restart the server"));
+                    refusal -> assertThat(refusal.reason()).contains("/one/1.dat has disappeared", "restart the server"));
             assertThat(new Vacuum(() -> 0, _ -> {}).compact(volume, CompactOptions.DEFAULT, _ -> {}))
                     .isInstanceOf(CompactResult.Refused.class);
             assertThat(put(other, 2)).isInstanceOf(AppendResult.Stored.class);
@@ -113,7 +113,7 @@ class VanishedDataTest {
             store.checkPresence();
             assertThat(store.checkPresence()).isTrue();
             assertThat(put(volume, 2)).isInstanceOfSatisfying(AppendResult.ReadOnly.class,
-                    refusal -> assertThat(refusal.reason()).contains("was replaced while it was in use"));
+                    refusal -> assertThat(refusal.reason()).contains("was replaced while in use"));
         }
     }
 
@@ -160,7 +160,7 @@ class VanishedDataTest {
         try (Store store = open()) {
             assertThat(store.volume(ID)).isEmpty();
             assertThat(store.report().directories().getFirst().refused()).singleElement().asString()
-                    .contains("1.idx has rows, but /one/1.dat is missing", "mount its disk or restore it");
+                    .contains("1.idx is not empty, but /one/1.dat is missing", "mount its disk or restore it");
             assertThat(store.report().taken()).containsExactly(ID);
             assertThat(store.allocate(wanted(1))).isInstanceOf(AllocateResult.Taken.class);
             assertThat(disk.list(DATA)).isEqualTo(data);

@@ -62,7 +62,7 @@ final class Deregistration implements AutoCloseable {
     public void close() {
         leave();
         if (!wasRegistered || !pause.isPositive()) return;
-        LOG.info("deregistered at the master; serving while requests come, for {} s at most, so that clients notice", pause.toSeconds());
+        LOG.info("deregistered from the master; draining requests for up to {} s", pause.toSeconds());
         try {
             awaitQuiet();
         } catch (InterruptedException hurry) {

@@ -38,7 +38,7 @@ final class DiskMaintenance implements AutoCloseable {
         this.volumesChanged = volumesChanged;
         this.missing = missing;
         this.fullDisks = fullDisks;
-        this.task = new PeriodicTask("checking the disks", Thread.ofPlatform().name("kelp-housekeeping").daemon().factory(),
+        this.task = new PeriodicTask("disk check", Thread.ofPlatform().name("kelp-housekeeping").daemon().factory(),
                 ticker, PERIOD, this::check).withoutInterrupts();
     }
 
@@ -77,7 +77,7 @@ final class DiskMaintenance implements AutoCloseable {
             if (!store.deleteExpired().isEmpty() || changed) volumesChanged.run();
         } catch (IOException | RuntimeException failed) {
             // The other checks must not wait for this one.
-            LOG.error("the periodic check of the disks failed", failed);
+            LOG.error("periodic disk check failed", failed);
         }
     }
 }

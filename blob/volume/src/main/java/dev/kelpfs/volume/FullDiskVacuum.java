@@ -50,7 +50,7 @@ final class FullDiskVacuum {
             try {
                 if (isVacuumed(volume, stopping)) store.checkSpace();
             } catch (IOException failed) {
-                LOG.warn("{} on a full disk could not be vacuumed", volume, failed);
+                LOG.warn("failed to vacuum {} on a full disk", volume, failed);
             }
         }
     }
@@ -71,15 +71,15 @@ final class FullDiskVacuum {
             }
         });
         if (compacted instanceof CompactResult.NoSpace(var detail)) {
-            LOG.warn("the space of deleted files in {} does not come back: {}; move a volume to another server", volume, detail);
+            LOG.warn("cannot reclaim the space of deleted files in {}: {}; move a volume to another server", volume, detail);
             return false;
         }
         if (!(compacted instanceof CompactResult.Compacted)) {
-            LOG.debug("{} on a full disk is not vacuumed: {}", volume, compacted);
+            LOG.debug("skipped vacuum of {} on a full disk: {}", volume, compacted);
             return false;
         }
         if (!stopping.getAsBoolean() && vacuum.commit(volume) instanceof CommitResult.Committed(var _, long datBytes, var _)) {
-            LOG.info("vacuumed {}, as its disk is full; it has {} bytes now", volume, datBytes);
+            LOG.info("vacuumed {} because its disk is full; new size is {} bytes", volume, datBytes);
             return true;
         }
         vacuum.cleanup(volume);

@@ -38,25 +38,25 @@ public record Limits(
 
     public Limits {
         if (fileBytes < 1 || fileBytes > MAX_FILE_BYTES) {
-            throw new IllegalArgumentException("the file size limit must be 1 to " + MAX_FILE_BYTES + " bytes, got " + fileBytes);
+            throw new IllegalArgumentException("file size limit must be between 1 and " + MAX_FILE_BYTES + " bytes, got " + fileBytes);
         }
         if (concurrentUploadBytes < 0 || concurrentDownloadBytes < 0) {
-            throw new IllegalArgumentException("limits of running transfers must not be negative");
+            throw new IllegalArgumentException("concurrent transfer limits must not be negative");
         }
         if (!uploadWait.isPositive() || !downloadWait.isPositive() || !idle.isPositive()) {
-            throw new IllegalArgumentException("waits and the idle time must be positive");
+            throw new IllegalArgumentException("wait and idle timeouts must be positive");
         }
         if (vacuumBytesPerSecond < 0 || scrubBytesPerSecond < 0 || backgroundScrubBytesPerSecond < 0) {
-            throw new IllegalArgumentException("the speed of a vacuum or scrub must not be negative");
+            throw new IllegalArgumentException("vacuum and scrub rate limits must not be negative");
         }
         if (bodyMemoryBytes < MIB) {
             throw new IllegalArgumentException("body memory must be at least 1 MiB, got " + bodyMemoryBytes);
         }
         if (manifestMemoryBytes < 1) {
-            throw new IllegalArgumentException("memory of manifests must be at least 1 byte, got " + manifestMemoryBytes);
+            throw new IllegalArgumentException("manifest memory must be at least 1 byte, got " + manifestMemoryBytes);
         }
         if (pictureMemoryBytes < MIB) {
-            throw new IllegalArgumentException("memory of pictures must be at least 1 MiB, got " + pictureMemoryBytes);
+            throw new IllegalArgumentException("image memory must be at least 1 MiB, got " + pictureMemoryBytes);
         }
     }
 

@@ -49,9 +49,8 @@ final class MissingVolumes {
             return;
         }
         if (missing.equals(warned)) return;
-        if (missing.isEmpty()) LOG.info("no volumes are missing any more");
-        else LOG.warn("this server had {}, and no directory has them now, though nobody deleted them. Is a disk not mounted? Mount it, and"
-                + " restart this server. If they are gone for good: cluster.forget -missing -node={}", missing, self.get());
+        if (missing.isEmpty()) LOG.info("all missing volumes have been resolved");
+        else LOG.warn("this server is missing {}: never deleted, but not present in any data directory. If a disk is not" + " mounted, mount it and restart this server. If the data is permanently lost, run cluster.forget" + " -missing -node={}", missing, self.get());
         warned = missing;
     }
 

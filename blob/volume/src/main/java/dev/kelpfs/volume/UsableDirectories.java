@@ -25,7 +25,7 @@ final class UsableDirectories {
         boolean hasStartedBefore = usable.stream().anyMatch(directory -> DirectoryCheck.wasUsed(disk, directory.path()));
         if (problems.isEmpty() || !hasStartedBefore) return config;
         for (String problem : problems) {
-            LOG.error("{}. The server starts without it; its volumes are missing until it is mended and the server restarted", problem);
+            LOG.error("{}. Starting without this directory; its volumes are unavailable until it is fixed and the" + " server is restarted", problem);
         }
         return config.withDirectories(usable);
     }

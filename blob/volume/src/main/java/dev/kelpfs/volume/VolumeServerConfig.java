@@ -47,7 +47,7 @@ public record VolumeServerConfig(
         masters = List.copyOf(masters);
         directories = List.copyOf(directories);
         if (directories.isEmpty()) {
-            throw new IllegalArgumentException("a volume server needs at least one data directory; give one with -dir");
+            throw new IllegalArgumentException("a volume server needs at least one data directory; specify one with -dir");
         }
         if (preStop.isNegative()) throw new IllegalArgumentException("preStop must not be negative, got " + preStop);
     }

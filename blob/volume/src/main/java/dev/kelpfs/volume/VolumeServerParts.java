@@ -149,7 +149,7 @@ final class VolumeServerParts {
             server.addPart(new WarmUp(storeEnvironment(), metrics::finished, (scratch, socket) -> serveWarmUp(services, scratch, socket)))
                     .start(first);
         }
-        LOG.info("The volumes are in {}; the masters are {}",
+        LOG.info("Data directories: {}; masters: {}",
                 config.directories().stream().map(DataDirectorySettings::path).toList(), config.masters());
     }
 
@@ -159,7 +159,7 @@ final class VolumeServerParts {
             store.loadNew();
             master.volumesChanged();
         } catch (IOException unreadable) {
-            LOG.error("HUP: new volumes cannot be mounted: {}", unreadable.getMessage());
+            LOG.error("HUP: failed to mount new volumes: {}", unreadable.getMessage());
         }
     }
 

@@ -71,7 +71,7 @@ final class WarmUp implements AutoCloseable {
             try {
                 if (!closing.await(DELAY_MILLIS, TimeUnit.MILLISECONDS) && !isInUse()) run(data.resolve(DIRECTORY));
             } catch (IOException | RuntimeException failed) {
-                LOG.debug("the first requests will be slower, as those of the warm-up failed", failed);
+                LOG.debug("warm-up failed; the first requests will be slower", failed);
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
             }
@@ -85,7 +85,7 @@ final class WarmUp implements AutoCloseable {
         disk.createPrivateDirectory(directory);
         try (Store store = Store.openUnlogged(StoreOptions.of(List.of(DataDirectoryOptions.of(directory))), environment)) {
             store.allocate(new NewVolume(VOLUME, CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD, 0));
-            Volume volume = store.volume(VOLUME).orElseThrow(() -> new IOException("no room for a volume in " + directory));
+            Volume volume = store.volume(VOLUME).orElseThrow(() -> new IOException("no space for a warm-up volume in " + directory));
             try {
                 serve(store, directory);
             } finally {

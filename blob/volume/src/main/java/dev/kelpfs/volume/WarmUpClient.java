@@ -92,9 +92,9 @@ final class WarmUpClient implements AutoCloseable {
     private void awaitResponses() throws IOException {
         for (SocketChannel connection : connections) {
             answer.clear();
-            if (connection.read(answer) < 0) throw new EOFException("the server has closed the connection");
+            if (connection.read(answer) < 0) throw new EOFException("connection closed by the server");
             if (rounds == 0 && answer.get(STATUS_AT) != '2') {
-                throw new IOException("refused: " + StandardCharsets.ISO_8859_1.decode(answer.flip()));
+                throw new IOException("request rejected: " + StandardCharsets.ISO_8859_1.decode(answer.flip()));
             }
         }
     }

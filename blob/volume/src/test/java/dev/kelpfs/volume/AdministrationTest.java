@@ -180,7 +180,7 @@ class AdministrationTest {
         server.admin().volumeServerLeave(VolumeServerLeaveRequest.getDefaultInstance());
         server.admin().volumeServerLeave(VolumeServerLeaveRequest.getDefaultInstance());
         assertThat(server.get("/healthz").statusCode()).isEqualTo(503);
-        assertThat(server.put(FILE, HELLO).statusCode()).as("it goes on serving").isEqualTo(201);
+        assertThat(server.put(FILE, HELLO).statusCode()).as("still serving requests").isEqualTo(201);
     }
 
     @Test
@@ -213,7 +213,7 @@ class AdministrationTest {
         assertThatThrownBy(() -> server.admin().volumeMarkReadonly(mark)).hasMessageContaining("maintenance mode");
         assertThatThrownBy(() -> server.admin().volumeMarkReadonly(mark.toBuilder().setVolumeId(9).build()))
                 .hasMessageContaining("not found");
-        assertThat(server.put(FILE, HELLO).statusCode()).as("files are stored").isEqualTo(201);
+        assertThat(server.put(FILE, HELLO).statusCode()).as("writes still succeed").isEqualTo(201);
 
         server.close();
         server = RunningServer.start(data);

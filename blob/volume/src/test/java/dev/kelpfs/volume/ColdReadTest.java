@@ -69,13 +69,13 @@ class ColdReadTest {
         @Override
         public int read(ByteBuffer target, long offset) throws IOException {
             if (target.remaining() >= FILE_BYTES) awaitOpen();
-            if (failing) throw new IOException("no answer from " + directory);
+            if (failing) throw new IOException("no response from " + directory);
             return super.read(target, offset);
         }
 
         private void awaitOpen() throws IOException {
             try {
-                if (!open.await(60, TimeUnit.SECONDS)) throw new IOException("the disk was not let go on");
+                if (!open.await(60, TimeUnit.SECONDS)) throw new IOException("timed out waiting for the test to unblock the disk");
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
                 throw new IOException(stopped);

@@ -91,7 +91,7 @@ class HostileInputTest {
     void aHundredThousandFormFieldsCostNoMemory() throws Exception {
         byte[] fields = "name=value&".repeat(100_000).getBytes(StandardCharsets.US_ASCII);
         assertThat(server.send("POST", FILE, fields, "Content-Type", "application/x-www-form-urlencoded").statusCode()).isEqualTo(201);
-        assertThat(server.get(FILE).body()).as("nobody looks for fields").isEqualTo(fields);
+        assertThat(server.get(FILE).body()).as("form fields are not parsed").isEqualTo(fields);
         String part = "--xyz\r\nContent-Disposition: form-data; name=\"n\"\r\n\r\nv\r\n";
         HttpResponse<byte[]> parts = server.send("POST", FILE, (part.repeat(100_000) + "--xyz--\r\n")
                 .getBytes(StandardCharsets.US_ASCII), "Content-Type", FORM);
@@ -124,7 +124,7 @@ class HostileInputTest {
         String name = "n".repeat(1 << 20);
         HttpResponse<byte[]> part = server.postForm(FILE, "Content-Disposition: form-data; filename=\"" + name + "\"", CONTENT);
         assertThat(part.statusCode()).isEqualTo(400);
-        assertThat(text(part)).contains("headers of a part are longer");
+        assertThat(text(part)).contains("part headers exceed");
         assertThat(server.raw("PUT " + FILE + " HTTP/1.1\r\nHost: x\r\nContent-Disposition: inline; filename=" + name
                 + "\r\nContent-Length: 0\r\n\r\n")).startsWith("HTTP/1.1 431 ");
         assertThat(server.raw("PUT /3," + name + " HTTP/1.1\r\nHost: x\r\nContent-Length: 0\r\n\r\n")).startsWith("HTTP/1.1 414 ");

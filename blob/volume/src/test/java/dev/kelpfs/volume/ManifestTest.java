@@ -102,7 +102,7 @@ class ManifestTest {
         HttpResponse<byte[]> itself = server.get(WHOLE + "?cm=false");
         assertThat(text(itself)).isEqualTo(threeChunks(3));
         assertThat(header(itself, "Content-Type")).isEqualTo("application/json");
-        assertThat(server.get("/3,10637037d7").statusCode()).as("another cookie").isEqualTo(404);
+        assertThat(server.get("/3,10637037d7").statusCode()).as("wrong cookie").isEqualTo(404);
     }
 
     @ParameterizedTest
@@ -168,9 +168,9 @@ class ManifestTest {
         putManifest(WHOLE, manifest(chunk("3,05637037d6", 0, 10)));
         assertThat(server.get(WHOLE).statusCode()).isEqualTo(500);
         assertThat(text(server.get(WHOLE))).contains("Read chunk needle error: [404] 3,05637037d6");
-        assertThat(server.send("HEAD", WHOLE, new byte[0]).statusCode()).as("HEAD asks for no chunk").isEqualTo(200);
+        assertThat(server.send("HEAD", WHOLE, new byte[0]).statusCode()).as("HEAD does not fetch chunks").isEqualTo(200);
         putManifest("/3,11637037d6", manifest(chunk("3,01637037d6", 0, 10)));
-        assertThat(text(server.get("/3,11637037d6"))).contains("has 300000 bytes").contains("says 10");
+        assertThat(text(server.get("/3,11637037d6"))).contains("has 300000 bytes").contains("specifies 10");
         putUnchecked("/3,12637037d6", manifest(chunk("3,01637037d6", 5, FIRST)));
         assertThat(text(server.get("/3,12637037d6"))).startsWith("Invalid range");
         putManifest("/3,13637037d6", manifest(chunk("9,01637037d6", 0, 5)));
@@ -186,11 +186,11 @@ class ManifestTest {
     void whatIsNoManifestIsRefused(String content) throws Exception {
         HttpResponse<byte[]> refused = putManifest(WHOLE, content);
         assertThat(refused.statusCode()).isEqualTo(400);
-        assertThat(text(refused)).contains("cm=true says that this is a chunk manifest").contains("nothing was stored");
+        assertThat(text(refused)).contains("invalid chunk manifest (cm=true)").contains("nothing was stored");
         assertThat(server.get(WHOLE).statusCode()).isEqualTo(404);
 
         putUnchecked(WHOLE, content);
-        assertThat(text(server.get(WHOLE))).as("one that is there is an ordinary file").isEqualTo(content);
+        assertThat(text(server.get(WHOLE))).as("an invalid manifest that is already stored is served as a regular file").isEqualTo(content);
         assertThat(server.delete(WHOLE).statusCode()).isEqualTo(202);
         assertThat(server.get(WHOLE).statusCode()).isEqualTo(404);
     }
@@ -231,7 +231,7 @@ class ManifestTest {
         putManifest(WHOLE, threeChunks(3));
         putManifest("/3,11637037d6", "{\"size\":700007,\"chunks\":[" + chunk("3,10637037d6", 0, 700_000) + "]}");
 
-        assertThat(server.delete("/3,11637037d7").statusCode()).as("another cookie").isEqualTo(400);
+        assertThat(server.delete("/3,11637037d7").statusCode()).as("wrong cookie").isEqualTo(400);
         HttpResponse<byte[]> deleted = server.delete("/3,11637037d6");
         assertThat(deleted.statusCode()).isEqualTo(202);
         assertThat(text(deleted)).isEqualTo("{\"size\":700007}");
@@ -248,14 +248,14 @@ class ManifestTest {
         HttpResponse<byte[]> refused = server.delete(WHOLE);
         assertThat(refused.statusCode()).isEqualTo(500);
         assertThat(server.get(WHOLE + "?cm=false").statusCode()).isEqualTo(200);
-        assertThat(server.get("/3,01637037d6").statusCode()).as("nothing was begun").isEqualTo(200);
+        assertThat(server.get("/3,01637037d6").statusCode()).as("no chunk was deleted").isEqualTo(200);
 
         putManifest("/3,11637037d6", manifest(chunk("9,01637037d6", 0, 5)));
         HttpResponse<byte[]> unknown = server.delete("/3,11637037d6");
         assertThat(unknown.statusCode()).isEqualTo(500);
         assertThat(text(unknown)).contains("Delete chunks error: ");
         putManifest("/3,12637037d6", manifest(chunk("3,05637037d6", 0, 5)));
-        assertThat(server.delete("/3,12637037d6").statusCode()).as("a chunk that is gone is fine").isEqualTo(202);
+        assertThat(server.delete("/3,12637037d6").statusCode()).as("a missing chunk is not an error").isEqualTo(202);
     }
 
     @Test

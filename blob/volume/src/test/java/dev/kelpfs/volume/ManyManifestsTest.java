@@ -50,9 +50,9 @@ class ManyManifestsTest {
                 HttpResponse<byte[]> refused = server.get(LONG);
                 assertThat(refused.statusCode()).isEqualTo(503);
                 assertThat(header(refused, "Retry-After")).isEqualTo("1");
-                assertThat(server.get(SHORT).body()).as("there is room for a short one").hasSize(CHUNK_BYTES);
+                assertThat(server.get(SHORT).body()).as("a short manifest still fits").hasSize(CHUNK_BYTES);
             }
-            Await.until("its memory is given back", Await.LONGEST,
+            Await.until("the manifest's memory is released", Await.LONGEST,
                     () -> server.get(LONG, "Range", "bytes=0-0").statusCode() == 206);
             for (int i = 0; i < 3; i++) {
                 assertThat(server.send("HEAD", LONG, new byte[0]).statusCode()).isEqualTo(200);

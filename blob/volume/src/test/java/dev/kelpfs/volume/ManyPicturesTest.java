@@ -80,9 +80,9 @@ class ManyPicturesTest {
                 HttpResponse<byte[]> refused = server.get(LARGE);
                 assertThat(refused.statusCode()).isEqualTo(503);
                 assertThat(header(refused, "Retry-After")).isEqualTo("1");
-                assertThat(server.get(SMALL).statusCode()).as("there is room for less").isEqualTo(200);
+                assertThat(server.get(SMALL).statusCode()).as("a smaller image still fits").isEqualTo(200);
             }
-            Await.until("its share is given back", Await.LONGEST, () -> server.get(LARGE).statusCode() == 200);
+            Await.until("the memory reservation is released", Await.LONGEST, () -> server.get(LARGE).statusCode() == 200);
         }
     }
 }

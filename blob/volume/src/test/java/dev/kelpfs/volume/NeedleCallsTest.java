@@ -99,9 +99,9 @@ class NeedleCallsTest {
         assertThat(status(4, 1)).isEqualTo(status);
         long once = bytes(4);
         write(4, 1, status.getSize(), blob);
-        assertThat(bytes(4)).as("it is there already").isEqualTo(once);
+        assertThat(bytes(4)).as("identical record is not rewritten").isEqualTo(once);
         write(4, 0x2a, status.getSize(), blob);
-        assertThat(server.get("/4,2a637037d6").body()).as("under another key").isEqualTo(CONTENT);
+        assertThat(server.get("/4,2a637037d6").body()).as("under a different key").isEqualTo(CONTENT);
     }
 
     /** Changes file 1 of volume 4, whose index had an entry. An empty record deletes it. @return whether it was changed */
@@ -127,12 +127,12 @@ class NeedleCallsTest {
         assertThat(change(IndexEntry.of(at, size), old, size)).isTrue();
         assertThat(server.get(file).body()).isEqualTo(CONTENT);
         long last = bytes(4);
-        assertThat(change(IndexEntry.of(at, size), ByteString.EMPTY, 0)).as("of the first write").isFalse();
+        assertThat(change(IndexEntry.of(at, size), ByteString.EMPTY, 0)).as("stale entry from the first write").isFalse();
         assertThat(change(IndexEntry.of(last - (last - at) / 2, size), ByteString.EMPTY, 0)).isTrue();
         assertThat(server.get(file).statusCode()).isEqualTo(404);
-        assertThat(change(IndexEntry.ABSENT, old, size)).as("deleted since").isFalse();
+        assertThat(change(IndexEntry.ABSENT, old, size)).as("deleted in the meantime").isFalse();
         assertThat(server.get(file).statusCode()).isEqualTo(404);
-        assertThatThrownBy(() -> change(IndexEntry.ABSENT, old, size - 1)).hasMessageContaining("no record of");
+        assertThatThrownBy(() -> change(IndexEntry.ABSENT, old, size - 1)).hasMessageContaining("not a valid record of");
     }
 
     @Test
@@ -160,8 +160,8 @@ class NeedleCallsTest {
         assertThatThrownBy(() -> read(3, 8, Integer.MAX_VALUE)).hasMessageContaining("read needle blob");
         assertThatThrownBy(() -> write(9, 1, size, blob)).hasMessageContaining("not found volume id 9");
         assertThatThrownBy(() -> write(4, 1, size - 1, blob)).hasMessageContaining("write needle blob");
-        assertThatThrownBy(() -> write(4, 1, size, ByteString.EMPTY)).hasMessageContaining("too few");
-        assertThatThrownBy(() -> write(4, 0, size, blob)).hasMessageContaining("needle id 0");
+        assertThatThrownBy(() -> write(4, 1, size, ByteString.EMPTY)).hasMessageContaining("too short");
+        assertThatThrownBy(() -> write(4, 0, size, blob)).hasMessageContaining("needle id must not be 0");
         byte[] damaged = blob.toByteArray();
         damaged[1000] ^= 1;
         assertThatThrownBy(() -> write(4, 1, size, ByteString.copyFrom(damaged))).hasMessageContaining("checksum");

@@ -133,7 +133,7 @@ class PictureTest {
 
         BufferedImage made = picture(server.get(FILE + ".webp?width=20"));
         assertThat(made.getWidth()).isEqualTo(20);
-        assertThat(server.get(FILE + ".webp?crop_x2=4&crop_y2=3").body()).as("not cut").isEqualTo(webp(40, 20));
+        assertThat(server.get(FILE + ".webp?crop_x2=4&crop_y2=3").body()).as("not cropped").isEqualTo(webp(40, 20));
     }
 
     @Test
@@ -218,7 +218,7 @@ class PictureTest {
 
         HttpResponse<byte[]> refused = server.get(FILE + "." + format + "?width=20");
         assertThat(refused.statusCode()).as(text(refused)).isEqualTo(422);
-        assertThat(text(refused)).contains("pixels").contains("without a size");
+        assertThat(text(refused)).contains("pixels").contains("without resizing");
         assertThat(server.get(FILE + "." + format).body()).isEqualTo(giant);
     }
 
@@ -228,7 +228,7 @@ class PictureTest {
 
         HttpResponse<byte[]> refused = server.get(FILE + ".png?width=2000000000&height=10");
         assertThat(refused.statusCode()).isEqualTo(422);
-        assertThat(text(refused)).contains("ask for a smaller size");
+        assertThat(text(refused)).contains("request a smaller size");
         assertThat(server.get(FILE + ".png?width=30").statusCode()).isEqualTo(200);
     }
 
@@ -237,7 +237,7 @@ class PictureTest {
     void uploadsAreTurnedUpright(int orientation, String size) throws Exception {
         byte[] lying = withOrientation(file(halves(40, 20, BufferedImage.TYPE_INT_RGB), "jpg"), orientation);
         server.put(FILE, lying, "Content-Type", "image/jpeg");
-        assertThat(server.get(FILE).body()).as("only if the server is told to").isEqualTo(lying);
+        assertThat(server.get(FILE).body()).as("not rotated unless enabled").isEqualTo(lying);
         server.close();
         server = RunningServer.start(directory.path(), config -> config.withRotatesUploads(true));
 
@@ -248,9 +248,9 @@ class PictureTest {
         BufferedImage upright = picture(read);
         assertThat(upright.getWidth() + "x" + upright.getHeight()).isEqualTo(size);
         boolean redFirst = (upright.getRGB(4, 4) >> 16 & 0xff) > 200;
-        assertThat(redFirst).as("what was left is where it belongs").isEqualTo(orientation == 1 || orientation == 6);
+        assertThat(redFirst).as("the left half ends up on the correct side").isEqualTo(orientation == 1 || orientation == 6);
         server.put("/3,03637037d6", new byte[] {1, 2}, "Content-Type", "image/jpeg");
-        assertThat(server.get("/3,03637037d6").body()).as("no picture").containsExactly(1, 2);
+        assertThat(server.get("/3,03637037d6").body()).as("not an image").containsExactly(1, 2);
     }
 
     /** 80 x 40 pixels that are seen as 40 x 80, the left half, which is red, on top. */
@@ -344,6 +344,6 @@ class PictureTest {
                 return small;
             }
         }
-        throw new AssertionError("a JPEG file has a frame");
+        throw new AssertionError("no frame header found in the JPEG file");
     }
 }

@@ -81,7 +81,7 @@ class ReadTest {
         assertThat(response.statusCode()).isEqualTo(status);
         String text = new String(response.body(), StandardCharsets.UTF_8);
         if (status == 404) assertThat(text).startsWith("volume ");
-        else assertThat(text).startsWith("{\"error\":\"the path names no file: ").contains("such as /3,01637037d6");
+        else assertThat(text).startsWith("{\"error\":\"invalid file id in path: ").contains("such as /3,01637037d6");
         assertThat(header(response, "X-Amz-Request-Id")).hasSizeGreaterThanOrEqualTo(16);
         assertThat(header(response, "Server")).isEqualTo("SeaweedFS Volume 30GB 4.44");
     }
@@ -127,7 +127,7 @@ class ReadTest {
                 assertThat(whole.body()).isEqualTo(content);
                 assertThat(header(whole, "Content-Range")).isEmpty();
             }
-            assertThat(server.get(FILE, "If-Range", tag).statusCode()).as("no range at all").isEqualTo(200);
+            assertThat(server.get(FILE, "If-Range", tag).statusCode()).as("no Range header").isEqualTo(200);
         }
     }
 
@@ -160,7 +160,7 @@ class ReadTest {
             assertThat(header(byTag, "Last-Modified")).isEqualTo(modified);
             HttpResponse<byte[]> byDate =
                     server.send(method, FILE, new byte[0], "If-Modified-Since", modified, "If-None-Match", "\"x\"");
-            assertThat(byDate.statusCode()).as("the date counts first").isEqualTo(304);
+            assertThat(byDate.statusCode()).as("If-Modified-Since takes precedence").isEqualTo(304);
         }
         assertThat(server.get(FILE, "If-Modified-Since", "yesterday").statusCode()).isEqualTo(200);
         assertThat(server.get(FILE, "If-Modified-Since", "Tue, 14 Nov 2023 22:13:19 GMT").statusCode()).isEqualTo(200);
@@ -240,9 +240,9 @@ class ReadTest {
         HttpResponse<byte[]> asPlain = server.get(FILE);
         assertThat(header(asPlain, "Content-Encoding")).isEmpty();
         assertThat(asPlain.body()).isEqualTo(plain);
-        assertThat(header(asGzip, "ETag")).as("other bytes").isEqualTo(header(asPlain, "ETag").replaceAll("\"$", "-gzip\""));
+        assertThat(header(asGzip, "ETag")).as("the gzip representation has a different ETag").isEqualTo(header(asPlain, "ETag").replaceAll("\"$", "-gzip\""));
         assertThat(header(asPlain, "Vary")).isEqualTo("Accept-Encoding");
-        assertThat(server.get(FILE, "Accept-Encoding", "br, gzip ; q=0.0, *").body()).as("not wanted").isEqualTo(plain);
+        assertThat(server.get(FILE, "Accept-Encoding", "br, gzip ; q=0.0, *").body()).as("gzip excluded by q=0").isEqualTo(plain);
         assertThat(server.get(FILE, "Accept-Encoding", "gzip;q=0.5, br;q=0").body()).isEqualTo(asGzip.body());
         assertThat(server.get(FILE, "Range", "bytes=100-299").body()).isEqualTo(Arrays.copyOfRange(plain, 100, 300));
         assertThat(header(server.send("HEAD", FILE, new byte[0]), "Content-Length")).isEqualTo("" + plain.length);
@@ -281,11 +281,11 @@ class ReadTest {
             HttpResponse<byte[]> response = server.get(FILE);
             assertThat(response.statusCode()).isEqualTo(500);
             assertThat(new String(response.body(), StandardCharsets.UTF_8))
-                    .contains("damaged").doesNotContain(directory.toString(), "3.dat");
+                    .contains("corrupt").doesNotContain(directory.toString(), "3.dat");
         } else {
             String raw = server.raw("GET " + FILE + " HTTP/1.1\r\nHost: x\r\n\r\n");
             assertThat(raw).contains("Content-Length: " + bytes);
-            assertThat(raw.length() - raw.indexOf("\r\n\r\n") - 4).as("cut before the end").isLessThan(bytes);
+            assertThat(raw.length() - raw.indexOf("\r\n\r\n") - 4).as("response is truncated").isLessThan(bytes);
         }
         assertThat(server.get("/3,02637037d6").body()).isEqualTo(LETTERS);
     }
@@ -315,7 +315,7 @@ class ReadTest {
             HttpResponse<byte[]> file = server.get(path, "Origin", "http://x");
             assertThat(file.statusCode()).as(path).isEqualTo(200);
             assertThat(header(file, "Content-Type")).startsWith("image/");
-            assertThat(file.headers().firstValue("Server")).as("none of the usual headers").isEmpty();
+            assertThat(file.headers().firstValue("Server")).as("no standard headers").isEmpty();
             assertThat(file.headers().firstValue("Access-Control-Allow-Origin")).isEmpty();
             assertThat(server.send("HEAD", path, new byte[0]).statusCode()).isEqualTo(200);
         }
@@ -335,7 +335,7 @@ class ReadTest {
         for (String method : new String[] {"POST", "DELETE", "PATCH", "PROPFIND"}) {
             HttpResponse<byte[]> refused = server.send(port, method, FILE, LETTERS);
             assertThat(refused.statusCode()).isEqualTo(405);
-            assertThat(text(refused)).contains("for reading only");
+            assertThat(text(refused)).contains("this port is read-only");
         }
         assertThat(server.get(FILE).body()).isEqualTo(LETTERS);
         assertThat(header(server.send(port, "OPTIONS", FILE, new byte[0]), "Access-Control-Allow-Methods"))

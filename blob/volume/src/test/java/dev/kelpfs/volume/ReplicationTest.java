@@ -139,7 +139,7 @@ class ReplicationTest {
         assertThat(form.statusCode()).isEqualTo(201);
         areEqual(FILE);
         HttpResponse<byte[]> copy = second.get(FILE, "Accept-Encoding", "gzip");
-        assertThat(header(copy, "Content-Encoding")).as("compressed once, kept as it is").isEqualTo("gzip");
+        assertThat(header(copy, "Content-Encoding")).as("compressed once and replicated as is").isEqualTo("gzip");
         assertThat(header(copy, "Two-Words")).isEqualTo("a, b");
         assertThat(header(copy, "Last-Modified")).isEqualTo("Tue, 14 Nov 2023 22:13:20 GMT");
         assertThat(header(copy, "Content-Type")).isEqualTo("text/x-own");
@@ -273,11 +273,11 @@ class ReplicationTest {
         second = start("second", ports.http());
         assertThat(second.get("/3,0263703700").statusCode()).isEqualTo(404);
         HttpResponse<byte[]> again = first.put("/3,0263703700", small);
-        assertThat(again.statusCode()).as("it was there already").isEqualTo(204);
+        assertThat(again.statusCode()).as("already stored").isEqualTo(204);
         assertThat(header(second.get("/3,0263703700"), "Last-Modified")).isEqualTo("Tue, 14 Nov 2023 22:13:20 GMT");
-        assertThat(first.delete(FILE).statusCode()).as("deleted here before, there now").isEqualTo(202);
+        assertThat(first.delete(FILE).statusCode()).as("already deleted locally, now deleted on the replica").isEqualTo(202);
         assertThat(second.get(FILE).statusCode()).isEqualTo(404);
-        assertThat(first.delete(FILE).statusCode()).as("gone everywhere").isEqualTo(404);
+        assertThat(first.delete(FILE).statusCode()).as("deleted on all replicas").isEqualTo(404);
         areEqual("/3,0263703700");
         areEqual(FILE);
     }
@@ -314,7 +314,7 @@ class ReplicationTest {
         assertThat(text(refused)).contains("replicating operations [1] is less than volume 3 replication copy count [2]");
         assertThat(first.get(FILE).statusCode()).isEqualTo(404);
         bothAreKnown();
-        assertThat(first.put(FILE, new byte[] {1}).statusCode()).as("the master is asked again").isEqualTo(201);
+        assertThat(first.put(FILE, new byte[] {1}).statusCode()).as("the location is looked up again").isEqualTo(201);
     }
 
     /** The volume asks for two copies, and the master knows one of them. */
@@ -351,16 +351,16 @@ class ReplicationTest {
         assertThat(outside.get(FILE, "If-None-Match", header(fetched, "ETag")).statusCode()).isEqualTo(304);
         assertThat(header(outside.send("HEAD", FILE, new byte[0]), "Content-Length")).isEqualTo(Integer.toString(3 * MIB));
         assertThat(outside.get("/3,05637037d6").statusCode()).isEqualTo(404);
-        assertThat(outside.get(FILE + "?proxied=true").statusCode()).as("no further than one server").isEqualTo(404);
+        assertThat(outside.get(FILE + "?proxied=true").statusCode()).as("at most one proxy hop").isEqualTo(404);
 
         HttpResponse<byte[]> deleted = outside.delete(FILE);
-        assertThat(deleted.statusCode()).as("a delete is passed on, too").isEqualTo(202);
+        assertThat(deleted.statusCode()).as("deletes are forwarded too").isEqualTo(202);
         assertThat(text(deleted)).matches("\\{\"size\":[1-9][0-9]+}");
         for (RunningServer holder : List.of(first, second)) assertThat(holder.get(FILE).statusCode()).isEqualTo(404);
         assertThat(outside.delete(FILE).statusCode()).isEqualTo(404);
         HttpResponse<byte[]> otherCookie = outside.put("/3,07637037d6", large, "Seaweed-Owner", "me");
         assertThat(otherCookie.statusCode()).isEqualTo(201);
-        assertThat(outside.delete("/3,07637037d7").statusCode()).as("the holder's answer").isEqualTo(400);
+        assertThat(outside.delete("/3,07637037d7").statusCode()).as("response from the server that holds the volume").isEqualTo(400);
         assertThat(header(second.get("/3,07637037d6"), "Owner")).isEqualTo("me");
 
         master.everythingIsOn();
@@ -379,12 +379,12 @@ class ReplicationTest {
             assertThat(read.statusCode()).isEqualTo(200);
             assertThat(read.body()).isEqualTo(data);
             assertThat(first.get(path(bytes), "Range", "bytes=10-19").body()).isEqualTo(Arrays.copyOfRange(data, 10, 20));
-            assertThat(first.get(path(bytes) + "?proxied=true").statusCode()).as("no further than one server").isEqualTo(500);
+            assertThat(first.get(path(bytes) + "?proxied=true").statusCode()).as("at most one proxy hop").isEqualTo(500);
 
             assertThat(second.delete(path(bytes) + "?type=replicate").statusCode()).isEqualTo(202);
             HttpResponse<byte[]> gone = first.get(path(bytes));
-            assertThat(gone.statusCode()).as("that there is none elsewhere says nothing about this one").isEqualTo(500);
-            assertThat(text(gone)).contains("damaged");
+            assertThat(gone.statusCode()).as("a 404 from another replica does not mean that this file is gone").isEqualTo(500);
+            assertThat(text(gone)).contains("corrupt");
         }
     }
 

@@ -101,7 +101,7 @@ class ScrubTest {
         assertThat(isReadOnly(4)).isTrue();
         assertThat(isReadOnly(3)).isFalse();
         assertThat(server.put(path(4, 9), content(9)).statusCode()).isEqualTo(500);
-        assertThat(server.get(path(4, 2)).body()).as("what is whole is served").isEqualTo(content(2));
+        assertThat(server.get(path(4, 2)).body()).as("intact files are still served").isEqualTo(content(2));
         server.close();
         server = RunningServer.start(directory);
         assertThat(isReadOnly(4)).as("after a restart").isTrue();
@@ -115,7 +115,7 @@ class ScrubTest {
         server = RunningServer.start(directory, config -> config.withListeners(Listeners.anywhere("127.0.0.1").withMetrics(0)));
         damage("4.dat", 30);
         server.advanceTicker(Duration.ofMinutes(11));
-        Await.until("the damaged volume is counted", LIMIT, () -> damagedVolumesFound() >= 1);
+        Await.until("the corrupt volume is counted", LIMIT, () -> damagedVolumesFound() >= 1);
         damage("5.dat", 30);
         server.advanceTicker(Duration.ofDays(8));
         // The first check may still be under way, and count volume 5, too. Volume 4 is counted once in each of two checks.

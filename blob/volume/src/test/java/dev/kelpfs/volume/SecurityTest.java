@@ -37,7 +37,7 @@ class SecurityTest {
 
             HttpResponse<byte[]> refused = server.put(FILE, HELLO);
             assertThat(refused.statusCode()).isEqualTo(401);
-            assertThat(text(refused)).contains("no jwt came").contains("/dir/assign").contains("/dir/lookup?fileId=");
+            assertThat(text(refused)).contains("missing jwt").contains("/dir/assign").contains("/dir/lookup?fileId=");
             HttpResponse<byte[]> wrong = server.put(FILE, HELLO, "Authorization", "Bearer " + read);
             assertThat(wrong.statusCode()).isEqualTo(401);
             assertThat(text(wrong)).contains("wrong jwt");
@@ -47,9 +47,9 @@ class SecurityTest {
             assertThat(server.get(FILE + "?jwt=" + read).body()).isEqualTo(HELLO);
             assertThat(server.get("/3/01637037d6/name", "Cookie", "a=b; AT=" + read).body()).isEqualTo(HELLO);
             assertThat(server.get(FILE + "?jwt=bad", "Authorization", "Bearer " + read).statusCode())
-                    .as("the first one counts").isEqualTo(401);
+                    .as("the query parameter takes precedence").isEqualTo(401);
             assertThat(server.delete(FILE).statusCode()).isEqualTo(401);
-            assertThat(server.get("/ui/index.html").statusCode()).as("no page where writes need a token").isEqualTo(401);
+            assertThat(server.get("/ui/index.html").statusCode()).as("the UI is unavailable when writes require a token").isEqualTo(401);
             assertThat(server.delete(FILE, "Authorization", "Bearer " + write).statusCode()).isEqualTo(202);
         }
     }

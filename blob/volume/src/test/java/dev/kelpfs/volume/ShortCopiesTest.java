@@ -106,7 +106,7 @@ class ShortCopiesTest {
     }
 
     private void writeUntilTheShortFormIsUsed() throws Exception {
-        Await.until("a file went the short way", LIMIT, () -> {
+        Await.until("a file is replicated with the compact protocol", LIMIT, () -> {
             write();
             return messages.get() > 0;
         });
@@ -140,7 +140,7 @@ class ShortCopiesTest {
             int formsBefore = forms.size();
             assertThat(server.put("/3,fe63703700?fsync=true", data).statusCode()).isEqualTo(201);
             assertThat(server.put("/3,fd63703700", new Seed(9).bytes(50_000)).statusCode()).isEqualTo(201);
-            assertThat(messages).as("what is to be synced or large goes as a form").hasValue(before);
+            assertThat(messages).as("synced and large writes are sent as forms").hasValue(before);
             assertThat(forms).hasSize(formsBefore + 2);
         }
     }
@@ -151,32 +151,32 @@ class ShortCopiesTest {
             for (int i = 0; i < 20; i++) assertThat(write().statusCode()).isEqualTo(201);
             assertThat(forms).hasSize(20).allSatisfy(form ->
                     assertThat(form).contains("?type=replicate&ttl=&ts=1700000000\n--").contains("form-data; name=\"file\"; filename="));
-            assertThat(questions).as("one by each event loop").hasValueBetween(1, 2);
+            assertThat(questions).as("one probe per event loop").hasValueBetween(1, 2);
         }
     }
 
     @Test
     void aConnectionThatBreaksFailsNoWrite() throws Exception {
         try (HttpServer _ = peerThatTakes((content, sender) -> {
-            throw new IllegalStateException("this peer breaks every connection with messages");
+            throw new IllegalStateException("this peer drops every message connection");
         })) {
-            Await.until("a connection broke", LIMIT, () -> {
+            Await.until("a connection is dropped", LIMIT, () -> {
                 assertThat(write().statusCode()).isEqualTo(201);
                 return messages.get() > 0;
             });
-            assertThat(forms).as("sent again").hasSize(written);
+            assertThat(forms).as("resent as forms").hasSize(written);
         }
     }
 
     @Test
     void errorsNameThePeer() throws Exception {
         try (HttpServer peer = peerThatTakes((content, sender) -> {
-            if (messages.get() % 2 == 0) sender.respond(new ReplicaResponse(500, "no room")::write);
+            if (messages.get() % 2 == 0) sender.respond(new ReplicaResponse(500, "no space")::write);
             else sender.respond(out -> out.writeByte(7));
         })) {
             String name = "failed to write to replicas: 127.0.0.1:" + peer.port();
-            for (String reason : List.of(" answered 500: no room", " sent an answer without a status")) {
-                Await.until("a write fails as it" + reason, LIMIT, () -> text(write()).contains(name + reason));
+            for (String reason : List.of(" returned 500: no space", " sent a response without a status")) {
+                Await.until("a write fails because the peer" + reason, LIMIT, () -> text(write()).contains(name + reason));
             }
         }
     }

@@ -49,10 +49,10 @@ class SlowUploadTest {
                     .getBytes(StandardCharsets.US_ASCII));
             // Enough to keep its share for most of a minute, however busy the machine is that runs this.
             slow.getOutputStream().write(new byte[2 * MIB]);
-            Await.until("the memory is taken", Await.LONGEST, () -> put(file) == 503);
+            Await.until("upload memory is exhausted", Await.LONGEST, () -> put(file) == 503);
             server.advanceTicker(Duration.ofMinutes(2));
             CompletableFuture<Integer> other = CompletableFuture.supplyAsync(() -> put(file));
-            Await.until("the slow one is refused", Await.LONGEST, () -> {
+            Await.until("the slow upload is rejected", Await.LONGEST, () -> {
                 slow.getOutputStream().write('!');
                 return slow.getInputStream().available() > 0;
             });
@@ -76,12 +76,12 @@ class SlowUploadTest {
                         + "Content-Length: " + bytes + "\r\n\r\n!").getBytes(StandardCharsets.US_ASCII));
             }
             // Not always the last one: the server reads from several connections at a time.
-            Socket refused = Await.value("one of them is refused", Await.LONGEST, () -> {
+            Socket refused = Await.value("one upload is rejected", Await.LONGEST, () -> {
                 for (Socket socket : slow) if (socket.getInputStream().available() >= 13) return Optional.of(socket);
                 return Optional.<Socket>empty();
             });
             assertThat(new String(refused.getInputStream().readNBytes(13), StandardCharsets.US_ASCII)).isEqualTo("HTTP/1.1 503 ");
-            assertThat(server.put("/3,ffff00000001", new byte[1024]).statusCode()).as("a small one in between").isEqualTo(201);
+            assertThat(server.put("/3,ffff00000001", new byte[1024]).statusCode()).as("a small upload still succeeds").isEqualTo(201);
         } finally {
             for (Socket socket : slow) socket.close();
         }

@@ -46,7 +46,7 @@ class ThrottleTest {
                 assertThat(new String(slow.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1)).contains(" 201 ");
             }
             // The slow one counts until its answer is on its way.
-            Await.until("uploads go on", LIMIT, () -> server.put("/3,02637037d6", data).statusCode() == 201);
+            Await.until("uploads resume", LIMIT, () -> server.put("/3,02637037d6", data).statusCode() == 201);
             assertThat(server.get(FILE).body()).isEqualTo(data);
         }
     }
@@ -61,7 +61,7 @@ class ThrottleTest {
             try (Socket slow = readSlowly(server)) {
                 assertThat(slow.getInputStream().readAllBytes()).hasSizeGreaterThan(large.length);
             }
-            HttpResponse<byte[]> after = Await.value("reads go on", LIMIT, () -> {
+            HttpResponse<byte[]> after = Await.value("reads resume", LIMIT, () -> {
                 HttpResponse<byte[]> response = server.get("/3,02637037d6");
                 return response.statusCode() == 200 ? Optional.of(response) : Optional.empty();
             });
@@ -89,11 +89,11 @@ class ThrottleTest {
                     assertThat(sent.statusCode()).isEqualTo(301);
                     assertThat(header(sent, "Location"))
                             .isEqualTo("http://" + other.address().http() + "/3,02637037d6?collection=c&proxied=true");
-                    assertThat(fetching.get("/3,02637037d7").statusCode()).as("no such cookie, says the other").isEqualTo(404);
-                    assertThat(fetching.get("/3,09637037d6").statusCode()).as("what nobody has waits for nobody").isEqualTo(404);
+                    assertThat(fetching.get("/3,02637037d7").statusCode()).as("the other replica reports a cookie mismatch").isEqualTo(404);
+                    assertThat(fetching.get("/3,09637037d6").statusCode()).as("a read of a missing file is not throttled").isEqualTo(404);
                     assertThat(fetching.get("/x,01637037d6").statusCode()).isEqualTo(400);
                 }
-                assertThat(fetching.get("/3,02637037d6").statusCode()).as("no other copy to be had").isEqualTo(429);
+                assertThat(fetching.get("/3,02637037d6").statusCode()).as("no other replica is available").isEqualTo(429);
                 assertThat(one.getInputStream().readAllBytes()).hasSizeGreaterThan(large.length);
                 assertThat(two.getInputStream().readAllBytes()).hasSizeGreaterThan(large.length);
             }
@@ -105,7 +105,7 @@ class ThrottleTest {
 
     /** Announces a file, and sends nothing before another upload has been refused. */
     private static Socket uploadSlowly(RunningServer server, byte[] data) throws Exception {
-        return Await.value("another upload is refused", LIMIT, () -> {
+        return Await.value("another upload is rejected", LIMIT, () -> {
             Socket slow = connect(server);
             slow.getOutputStream().write(("PUT " + FILE + " HTTP/1.1\r\nHost: x\r\nContent-Length: " + data.length
                     + "\r\nConnection: close\r\n\r\n").getBytes(StandardCharsets.ISO_8859_1));
@@ -136,7 +136,7 @@ class ThrottleTest {
         Socket slow = connect(server);
         slow.getOutputStream().write(("GET " + FILE + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n")
                 .getBytes(StandardCharsets.ISO_8859_1));
-        Await.until("another read is refused", LIMIT, () -> server.get("/3,02637037d6?proxied=true").statusCode() == 429);
+        Await.until("another read is rejected", LIMIT, () -> server.get("/3,02637037d6?proxied=true").statusCode() == 429);
         return slow;
     }
 

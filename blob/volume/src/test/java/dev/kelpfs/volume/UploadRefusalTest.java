@@ -41,7 +41,7 @@ class UploadRefusalTest {
         assertThat(refused.statusCode()).isEqualTo(400);
         assertThat(text(refused)).contains("ttl").contains(ttl).contains("nothing was stored");
         assertThat(server.get(FILE).statusCode()).isEqualTo(404);
-        assertThat(server.put(FILE + "?type=replicate&ttl=" + ttl, new byte[10]).statusCode()).as("a copy").isEqualTo(201);
+        assertThat(server.put(FILE + "?type=replicate&ttl=" + ttl, new byte[10]).statusCode()).as("replica write").isEqualTo(201);
     }
 
     /** The second file of a form, and fields that belong into the URL, would be left out. */
@@ -50,7 +50,7 @@ class UploadRefusalTest {
     void aFormWithMoreThanIsStored(int bytes) throws Exception {
         String file = "--x\r\nContent-Disposition: form-data; name=\"f\"; filename=\"a\"\r\n\r\n" + "a".repeat(bytes) + "\r\n";
         String field = "--x\r\nContent-Disposition: form-data; name=\"%s\"\r\n\r\n1d\r\n";
-        assertThat(text(post(file + file))).contains("several files").contains("nothing was stored");
+        assertThat(text(post(file + file))).contains("multiple files").contains("nothing was stored");
         assertThat(text(post(file + field.formatted("ttl")))).contains("?ttl=");
         assertThat(text(post(field.formatted("ttl") + file))).contains("?ttl=");
         assertThat(server.get(FILE).statusCode()).isEqualTo(404);
@@ -67,7 +67,7 @@ class UploadRefusalTest {
     @ParameterizedTest
     @ValueSource(strings = {"TTL=1d", "Fsync=true", "ttl=1d&ttl=2d"})
     void aParameterWithoutEffect(String query) throws Exception {
-        assertThat(text(server.put(FILE + "?" + query, new byte[10]))).contains("the parameter");
+        assertThat(text(server.put(FILE + "?" + query, new byte[10]))).contains("parameter ");
         assertThat(server.get(FILE).statusCode()).isEqualTo(404);
     }
 
@@ -91,6 +91,6 @@ class UploadRefusalTest {
         assertThat(text(refused)).contains("Seaweed- headers").contains("nothing was stored");
         assertThat(server.get("/3,02637037d6").statusCode()).isEqualTo(404);
         assertThat(server.put("/3,02637037d6?type=replicate", new byte[10], "Seaweed-Note", "<".repeat(11_000)).statusCode())
-                .as("a copy").isEqualTo(201);
+                .as("replica write").isEqualTo(201);
     }
 }

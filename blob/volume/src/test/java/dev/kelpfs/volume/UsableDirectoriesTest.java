@@ -29,7 +29,7 @@ class UsableDirectoriesTest {
     void aDiskThatFailsLeavesTheOthersWorking(TestDirectory directory) throws Exception {
         Path good = Files.createDirectory(directory.resolve("good"));
         Path other = directory.resolve("other");
-        assertThatThrownBy(() -> start(other, good)).as("at the first start it may be a wrong name").hasMessageContaining("does not exist");
+        assertThatThrownBy(() -> start(other, good)).as("on first start, a missing directory may be a typo").hasMessageContaining("does not exist");
         Files.createDirectory(other);
         try (RunningServer server = start(other, good)) {
             assertThat(status(server)).contains(other.toString(), good.toString());

@@ -85,18 +85,18 @@ class VacuumTest {
     void givesTheSpaceOfDeletedFilesBack() throws Exception {
         assertThat(garbage()).isBetween(0.4, 0.6);
         long before = bytes();
-        assertThat(compact(3)).as("too small for a report").isEmpty();
+        assertThat(compact(3)).as("too small for a progress report").isEmpty();
         server.put(path(FILES + 1), content(FILES + 1));
         VacuumVolumeCommitResponse committed = commit(3);
         assertThat(committed.getIsReadOnly()).isFalse();
         assertThat(committed.getVolumeSize()).isEqualTo(bytes()).isLessThan(before * 2 / 3);
         assertThat(garbage()).isZero();
         liveFilesAreThere();
-        assertThat(server.get(path(FILES + 1)).body()).as("written in between").isEqualTo(content(FILES + 1));
+        assertThat(server.get(path(FILES + 1)).body()).as("written between compact and commit").isEqualTo(content(FILES + 1));
         cleanUp(3);
         liveFilesAreThere();
         int metrics = server.server().port("metrics").orElseThrow();
-        assertThat(RunningServer.text(server.send(metrics, "GET", "/metrics", new byte[0]))).as("names that alerts of SeaweedFS know")
+        assertThat(RunningServer.text(server.send(metrics, "GET", "/metrics", new byte[0]))).as("metric names used by SeaweedFS alerts")
                 .contains("SeaweedFS_volumeServer_vacuuming_compact_count{success=\"true\"} 1")
                 .contains("SeaweedFS_volumeServer_vacuuming_commit_count{success=\"true\"} 1");
     }
@@ -119,7 +119,7 @@ class VacuumTest {
         assertThatThrownBy(() -> cleanUp(9)).isInstanceOf(StatusRuntimeException.class).hasMessageContaining("not found");
         compact(3);
         server.admin().volumeServerLeave(VolumeServerLeaveRequest.getDefaultInstance());
-        assertThatThrownBy(() -> commit(3)).isInstanceOf(StatusRuntimeException.class).hasMessageContaining("stopping");
+        assertThatThrownBy(() -> commit(3)).isInstanceOf(StatusRuntimeException.class).hasMessageContaining("shutting down");
         liveFilesAreThere();
     }
 }

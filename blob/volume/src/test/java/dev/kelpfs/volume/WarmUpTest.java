@@ -67,7 +67,7 @@ class WarmUpTest {
             throw new IOException("not expected");
         })) {
             warmUp.start(directory.resolve("."));
-            Await.until("requests of users are counted", Await.LONGEST, asked::get);
+            Await.until("the client request count is checked", Await.LONGEST, asked::get);
         }
         assertThat(served).isFalse();
     }

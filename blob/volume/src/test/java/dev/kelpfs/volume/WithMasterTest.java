@@ -65,8 +65,8 @@ class WithMasterTest {
                 .withMasters(List.of(master.address()))
                 .withReadMode(mode)
                 .withIdentity(ServerIdentity.NONE.in("dc1", "rack1")));
-        assertThat(master.next().hasVolumeDigest()).as("full beat").isTrue();
-        assertThat(master.next().getHasNoEcShards()).as("shard beat").isTrue();
+        assertThat(master.next().hasVolumeDigest()).as("full heartbeat").isTrue();
+        assertThat(master.next().getHasNoEcShards()).as("shard heartbeat").isTrue();
         return server;
     }
 
@@ -104,15 +104,15 @@ class WithMasterTest {
         Files.writeString(directory.path().resolve(".kelp-masters"), "cluster a\n");
         master.says("b", master.address(), master.address());
         try (RunningServer server = RunningServer.start(directory.path(), config -> config.withMasters(List.of(master.address())))) {
-            Await.until("the status names both clusters", LIMIT, () -> {
+            Await.until("the status reports both clusters", LIMIT, () -> {
                 master.tell();
                 String status = new String(server.get("/status").body(), StandardCharsets.UTF_8);
                 return status.contains("\"RefusedMaster\":\"master " + master.address().http() + " leads cluster b")
                         && status.contains("belongs to cluster a") && status.contains(".kelp-masters");
             });
             master.tell();
-            assertThat(new String(server.get("/ui/index.html").body(), StandardCharsets.UTF_8)).contains("Refused: ").contains("cluster b");
-            assertThat(server.get("/readyz").statusCode()).as("health is a local matter").isEqualTo(200);
+            assertThat(new String(server.get("/ui/index.html").body(), StandardCharsets.UTF_8)).contains("Master rejected: ").contains("cluster b");
+            assertThat(server.get("/readyz").statusCode()).as("readiness depends only on local state").isEqualTo(200);
             assertThat(master.unreadHeartbeats()).isZero();
         }
     }
@@ -124,7 +124,7 @@ class WithMasterTest {
         try (RunningServer server = RunningServer.start(directory.path(), config -> config.withMasters(List.of(master.address())))) {
             assertThat(master.next().getDeletedVolumesList()).extracting(VolumeShortInformationMessage::getId).containsExactly(5);
             assertThatThrownBy(() -> server.allocate(5)).isInstanceOf(StatusRuntimeException.class)
-                    .hasMessageContaining("volume id 5 is taken").hasMessageContaining("remote tier");
+                    .hasMessageContaining("volume id 5 is in use").hasMessageContaining("remote tier");
             server.allocate(6);
         }
         assertThat(info).content().contains("s3");
@@ -134,20 +134,20 @@ class WithMasterTest {
     void newVolumesAreReportedAtOnce(TestDirectory directory) throws Exception {
         try (RunningServer server = start(directory, ReadMode.LOCAL)) {
             server.allocate(3);
-            Heartbeat made = master.next("a volume came", beat -> beat.getNewVolumesCount() > 0);
+            Heartbeat made = master.next("the new volume is reported", beat -> beat.getNewVolumesCount() > 0);
             assertThat(made.getNewVolumesList()).singleElement().satisfies(volume -> {
                 assertThat(volume.getId()).isEqualTo(3);
                 assertThat(volume.getVersion()).isEqualTo(3);
             });
-            Heartbeat full = master.next("its size and marks follow", beat -> beat.getChangedVolumesCount() > 0);
+            Heartbeat full = master.next("its size and flags are reported", beat -> beat.getChangedVolumesCount() > 0);
             assertThat(full.getChangedVolumesList()).singleElement()
                     .satisfies(volume -> assertThat(volume.getReadOnly()).isFalse());
             server.admin().volumeMarkReadonly(VolumeMarkReadonlyRequest.newBuilder().setVolumeId(3).build());
-            Heartbeat marked = master.next("it changed", beat -> beat.getChangedVolumesCount() > 0);
+            Heartbeat marked = master.next("the change is reported", beat -> beat.getChangedVolumesCount() > 0);
             assertThat(marked.getChangedVolumesList()).singleElement()
                     .satisfies(volume -> assertThat(volume.getReadOnly()).isTrue());
             server.admin().volumeDelete(VolumeDeleteRequest.newBuilder().setVolumeId(3).build());
-            Heartbeat deleted = master.next("it went", beat -> beat.getDeletedVolumesCount() > 0);
+            Heartbeat deleted = master.next("the deletion is reported", beat -> beat.getDeletedVolumesCount() > 0);
             assertThat(deleted.getDeletedVolumesList()).singleElement()
                     .satisfies(volume -> assertThat(volume.getId()).isEqualTo(3));
         }
@@ -158,7 +158,7 @@ class WithMasterTest {
         RunningServer server = start(directory, ReadMode.LOCAL);
         server.close();
 
-        Heartbeat farewell = master.next("a farewell", beat -> beat.getHasNoVolumes() && beat.getLocationUuidsCount() == 0);
+        Heartbeat farewell = master.next("the deregistration heartbeat arrives", beat -> beat.getHasNoVolumes() && beat.getLocationUuidsCount() == 0);
         assertThat(farewell.getMaxVolumeCountsList()).isEmpty();
         assertThat(master.nextEnd()).isEqualTo("closed");
     }
@@ -191,10 +191,10 @@ class WithMasterTest {
             assertThat(server.get(FILE).body()).isEqualTo(HELLO);
             assertThat(server.get("/healthz").statusCode()).isEqualTo(200);
             HttpResponse<byte[]> unknown = server.get("/10,01637037d6");
-            assertThat(unknown.statusCode()).as("nobody knows whether there is such a file").isEqualTo(503);
+            assertThat(unknown.statusCode()).as("cannot tell whether the file exists").isEqualTo(503);
             assertThat(new String(unknown.body(), StandardCharsets.UTF_8)).contains("volume 10 is not on this server");
             master = FakeMaster.start(runtime, ports.grpc(), FakeMaster.accepting(SIZE_LIMIT));
-            assertThat(master.next().getVolumesCount()).as("told anew").isEqualTo(1);
+            assertThat(master.next().getVolumesCount()).as("volumes are reported again").isEqualTo(1);
         }
     }
 
@@ -207,7 +207,7 @@ class WithMasterTest {
             assertThat(header(redirect, "Location"))
                     .isEqualTo("http://127.0.0.2:8080/9,01637037d6_1.jpg?collection=a%20b&width=20&proxied=true");
             master.everythingIsOn(server.address().http());
-            assertThat(server.get("/10,01637037d6").statusCode()).as("nobody but this server").isEqualTo(404);
+            assertThat(server.get("/10,01637037d6").statusCode()).as("this server is the only listed location").isEqualTo(404);
         }
     }
 

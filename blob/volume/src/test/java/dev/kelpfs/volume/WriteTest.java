@@ -120,7 +120,7 @@ class WriteTest {
         server.put("/3,02637037d6?ttl=3m", HELLO);
         server.advanceClock(Duration.ofMinutes(2));
         assertThat(server.get(FILE).body()).isEqualTo(HELLO);
-        assertThat(server.put("/3,02637037d6?ttl=3m", HELLO).statusCode()).as("its life begins anew").isEqualTo(201);
+        assertThat(server.put("/3,02637037d6?ttl=3m", HELLO).statusCode()).as("the TTL restarts").isEqualTo(201);
         server.advanceClock(Duration.ofMinutes(2));
         assertThat(server.get("/3,02637037d6").body()).isEqualTo(HELLO);
     }
@@ -133,7 +133,7 @@ class WriteTest {
         assertThat(text(server.put(FILE + "?ttl=3m", new byte[0]))).contains("/dir/assign?ttl=3m");
         String longName = "n".repeat(300);
         assertThat(text(server.postForm("/3,02637037d6", "Content-Disposition: form-data; filename=\"" + longName + "\"", HELLO)))
-                .as("a name that does not fit is not confirmed").doesNotContain("name");
+                .as("an oversized name is not echoed").doesNotContain("name");
     }
 
     @ParameterizedTest
@@ -148,12 +148,12 @@ class WriteTest {
         HttpResponse<byte[]> refused = server.put(FILE + query, HELLO, given[0], given[1]);
         assertThat(refused.statusCode()).as(text(refused)).isEqualTo(status);
         assertThat(server.get(FILE).statusCode()).isEqualTo(404);
-        assertThat(server.put(FILE + "?collection=&replication=000&fsync=1", HELLO).statusCode()).as("what fits is taken").isEqualTo(201);
+        assertThat(server.put(FILE + "?collection=&replication=000&fsync=1", HELLO).statusCode()).as("matching parameters are accepted").isEqualTo(201);
     }
 
     @Test
     void aFileThatIsNotThereAndAVolumeThatIsNotDifferInTheirReason() throws Exception {
-        assertThat(text(server.get(FILE))).contains("volume 3 has no file of this id");
+        assertThat(text(server.get(FILE))).contains("volume 3 has no file with this id");
         assertThat(text(server.get("/9,01637037d6"))).contains("volume 9 is not on this server");
     }
 
@@ -163,7 +163,7 @@ class WriteTest {
 
         HttpResponse<byte[]> refused = server.put("/3,01637037d7", "other".getBytes(StandardCharsets.US_ASCII));
         assertThat(refused.statusCode()).isEqualTo(500);
-        assertThat(text(refused)).contains("mismatching cookie 637037d7: another file has this key; ask a master");
+        assertThat(text(refused)).contains("mismatching cookie 637037d7: the key belongs to another file; request a new file id from a master");
         assertThat(server.get(FILE).body()).isEqualTo(HELLO);
     }
 
@@ -261,7 +261,7 @@ class WriteTest {
                 assertThat(server.send(method, file, data, "Content-Type", type).statusCode()).isEqualTo(201);
                 HttpResponse<byte[]> stored = server.get(file);
                 assertThat(stored.body()).isEqualTo(data);
-                assertThat(header(stored, "Content-Type")).as("that of its name").isEqualTo("image/png");
+                assertThat(header(stored, "Content-Type")).as("derived from the file name").isEqualTo("image/png");
             }
         }
     }
@@ -309,7 +309,7 @@ class WriteTest {
         assertThat(server.put("/4,01637037d6?type=replicate", HELLO).statusCode()).isEqualTo(201);
         assertThat(server.delete("/4,01637037d6").statusCode()).isEqualTo(500);
         assertThat(server.delete("/4,01637037d6?type=replicate").statusCode()).isEqualTo(202);
-        assertThat(server.put("/9,01637037d6", HELLO).statusCode()).as("a volume nobody has").isEqualTo(500);
+        assertThat(server.put("/9,01637037d6", HELLO).statusCode()).as("unknown volume").isEqualTo(500);
     }
 
     @Test
@@ -329,7 +329,7 @@ class WriteTest {
         }
         assertThat(text(server.delete("/3,zz"))).contains("Invalid fid: ");
         server.put("/3,06637037d6", new byte[0]);
-        assertThat(server.delete("/3,06deadbeef").statusCode()).as("the cookie guards an empty file, too").isEqualTo(400);
+        assertThat(server.delete("/3,06deadbeef").statusCode()).as("the cookie also protects an empty file").isEqualTo(400);
         assertThat(server.get("/3,06637037d6").statusCode()).isEqualTo(200);
         assertThat(text(server.delete("/3,06637037d6"))).isEqualTo("{\"size\":0}");
         assertThat(server.get("/3,06637037d6").statusCode()).isEqualTo(404);
@@ -351,10 +351,10 @@ class WriteTest {
         server.put("/3,02637037d6", HELLO);
 
         server.advanceClock(Duration.ofSeconds(150));
-        assertThat(server.get(FILE).statusCode()).as("its own ttl").isEqualTo(404);
+        assertThat(server.get(FILE).statusCode()).as("file TTL").isEqualTo(404);
         assertThat(server.get("/5,01637037d6").body()).isEqualTo(HELLO);
         server.advanceClock(Duration.ofSeconds(60));
-        assertThat(server.get("/5,01637037d6").statusCode()).as("the volume's ttl").isEqualTo(404);
+        assertThat(server.get("/5,01637037d6").statusCode()).as("volume TTL").isEqualTo(404);
         assertThat(server.get("/3,02637037d6").body()).isEqualTo(HELLO);
         assertThat(server.delete(FILE).statusCode()).isEqualTo(404);
     }

@@ -38,21 +38,21 @@ final class ChunkCipher {
             cipher(Cipher.ENCRYPT_MODE, key, nonce).doFinal(content, 0, content.length, stored, NONCE_BYTES);
             return stored;
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("this Java runtime cannot encrypt with AES-GCM", impossible);
+            throw new IllegalStateException("this Java runtime does not support AES-GCM encryption", impossible);
         }
     }
 
     /** @throws IOException if the key is wrong or the data is damaged */
     static byte[] decrypt(byte[] stored, byte[] key) throws IOException {
         if (stored.length < OVERHEAD_BYTES) {
-            throw new IOException("an encrypted chunk has at least " + OVERHEAD_BYTES + " bytes, got " + stored.length);
+            throw new IOException("encrypted chunk too short: expected at least " + OVERHEAD_BYTES + " bytes, got " + stored.length);
         }
         byte[] nonce = new byte[NONCE_BYTES];
         System.arraycopy(stored, 0, nonce, 0, NONCE_BYTES);
         try {
             return cipher(Cipher.DECRYPT_MODE, key, nonce).doFinal(stored, NONCE_BYTES, stored.length - NONCE_BYTES);
         } catch (GeneralSecurityException | IllegalArgumentException damaged) {
-            throw new IOException("the data was changed, or encrypted with another key", damaged);
+            throw new IOException("data was modified or encrypted with a different key", damaged);
         }
     }
 

@@ -29,8 +29,7 @@ final class ChunkContents {
         if (chunk.getCipherKey().isEmpty()) return 0;
         boolean fits = chunk.getSize() >= 0 && chunk.getSize() <= MAX_ENCRYPTED_BYTES;
         if (!fits) {
-            throw new IOException("encrypted chunk " + chunk.getFileId() + " is said to have " + Long.toUnsignedString(chunk.getSize())
-                    + " bytes; at most " + MAX_ENCRYPTED_BYTES + " can be read");
+            throw new IOException("encrypted chunk " + chunk.getFileId() + " has a declared size of " + Long.toUnsignedString(chunk.getSize()) + " bytes; the limit is " + MAX_ENCRYPTED_BYTES);
         }
         // For the encrypted and the decrypted bytes.
         return 2 * chunk.getSize();
@@ -88,19 +87,19 @@ final class ChunkContents {
             byte[] content = ChunkCipher.decrypt(stored, chunk.getCipherKey().toByteArray());
             return chunk.getIsCompressed() ? Compression.inflate(content, mostBytes) : content;
         } catch (IOException damaged) {
-            throw new IOException("chunk " + chunk.getFileId() + " cannot be decrypted: " + damaged.getMessage(), damaged);
+            throw new IOException("failed to decrypt chunk " + chunk.getFileId() + ": " + damaged.getMessage(), damaged);
         }
     }
 
     private byte[] read(FileId id, int mostBytes) throws IOException {
         try (InputStream in = store.open(id, 0, mostBytes + 1L)) {
             byte[] stored = in.readNBytes(mostBytes + 1);
-            if (stored.length > mostBytes) throw new IOException("chunk " + id + " has more than " + mostBytes + " bytes");
+            if (stored.length > mostBytes) throw new IOException("chunk " + id + " is larger than " + mostBytes + " bytes");
             return stored;
         }
     }
 
     private static FileId idOf(FileChunk chunk) throws IOException {
-        return ChunkIds.of(chunk).orElseThrow(() -> new IOException("\"" + chunk.getFileId() + "\" is no id of a chunk"));
+        return ChunkIds.of(chunk).orElseThrow(() -> new IOException("\"" + chunk.getFileId() + "\" is not a valid chunk id"));
     }
 }

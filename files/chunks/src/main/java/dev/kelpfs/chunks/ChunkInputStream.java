@@ -58,7 +58,7 @@ final class ChunkInputStream extends InputStream {
     @Override
     public int read(byte[] to, int offset, int length) throws IOException {
         Objects.checkFromIndexSize(offset, length, to.length);
-        if (closed) throw new IOException("the stream is closed");
+        if (closed) throw new IOException("stream is closed");
         if (length == 0) return 0;
         if (position == end) return -1;
         if (current == null || position == current.end()) current = openNext();
@@ -86,8 +86,7 @@ final class ChunkInputStream extends InputStream {
     private int data(Extent extent, byte[] to, int offset, int length) throws IOException {
         int count = in.read(to, offset, (int) Math.min(length, extent.end() - position));
         if (count < 0) {
-            throw new IOException("chunk " + extent.chunk().getFileId() + " has ended after "
-                    + (position - extent.chunk().getOffset()) + " of " + extent.chunk().getSize() + " bytes");
+            throw new IOException("chunk " + extent.chunk().getFileId() + " is truncated: ended after " + (position - extent.chunk().getOffset()) + " of " + extent.chunk().getSize() + " bytes");
         }
         return count;
     }

@@ -96,7 +96,7 @@ public final class ChunkManifests {
         try {
             return FileChunkManifest.parseFrom(contents.readAll(manifest, MAX_BYTES)).getChunksList();
         } catch (InvalidProtocolBufferException damaged) {
-            throw new IOException("chunk " + manifest.getFileId() + " is no manifest: " + damaged.getMessage(), damaged);
+            throw new IOException("chunk " + manifest.getFileId() + " is not a valid manifest: " + damaged.getMessage(), damaged);
         }
     }
 
@@ -133,7 +133,7 @@ public final class ChunkManifests {
     }
 
     private static FileChunk checked(FileChunk manifest, int depth) throws IOException {
-        if (depth == DEEPEST) throw new IOException("chunk " + manifest.getFileId() + " is a manifest inside of " + DEEPEST + " others");
+        if (depth == DEEPEST) throw new IOException("manifest chunk " + manifest.getFileId() + " is nested more than " + DEEPEST + " levels deep");
         return manifest;
     }
 

@@ -18,7 +18,7 @@ public final class ChunkMemory {
 
     /** @param bytes at least as much as one chunk */
     public ChunkMemory(long bytes) {
-        if (bytes < UNIT_BYTES) throw new IllegalArgumentException("chunk memory needs at least 1 KiB, got " + bytes);
+        if (bytes < UNIT_BYTES) throw new IllegalArgumentException("chunk memory must be at least 1 KiB, got " + bytes);
         this.units = (int) Math.min(Integer.MAX_VALUE, bytes / UNIT_BYTES);
         this.free = new Semaphore(units, true);
     }

@@ -38,7 +38,7 @@ public final class ChunkReader {
      */
     public InputStream open(List<FileChunk> chunks, long offset, long length) {
         if (offset < 0 || length < 0 || offset + length < 0) {
-            throw new IllegalArgumentException("no part of a file: " + length + " bytes from " + offset);
+            throw new IllegalArgumentException("invalid file range: " + length + " bytes at offset " + offset);
         }
         FileExtents extents = new FileExtents(manifests, chunks, offset, offset + length);
         return new ChunkInputStream(contents, memory, threads, extents, offset, offset + length, reads.begin(chunks));

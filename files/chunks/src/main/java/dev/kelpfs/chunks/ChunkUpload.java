@@ -96,7 +96,7 @@ final class ChunkUpload {
             room.acquire();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the upload was interrupted");
+            throw new InterruptedIOException("upload interrupted");
         }
     }
 
@@ -104,7 +104,7 @@ final class ChunkUpload {
         try {
             return ((MessageDigest) md5.clone()).digest();
         } catch (CloneNotSupportedException impossible) {
-            throw new IllegalStateException("the MD5 of this Java runtime cannot be copied", impossible);
+            throw new IllegalStateException("this Java runtime's MD5 digest is not cloneable", impossible);
         }
     }
 

@@ -42,7 +42,7 @@ final class Compression {
     static byte[] inflate(byte[] packed, long mostBytes) throws IOException {
         try (InputStream clear = new GZIPInputStream(new ByteArrayInputStream(packed), BUFFER_BYTES)) {
             byte[] content = clear.readNBytes((int) Math.min(mostBytes, Integer.MAX_VALUE - 8));
-            if (clear.read() >= 0) throw new IOException("the gzip data inflates to more than " + mostBytes + " bytes");
+            if (clear.read() >= 0) throw new IOException("gzip data inflates to more than " + mostBytes + " bytes");
             return content;
         }
     }

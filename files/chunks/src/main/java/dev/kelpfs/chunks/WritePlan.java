@@ -27,12 +27,12 @@ public record WritePlan(
         public static final Format DEFAULT = new Format(4 << 20, "", false, false);
 
         public Format {
-            if (chunkBytes < 1) throw new IllegalArgumentException("a chunk has at least one byte, got " + chunkBytes);
+            if (chunkBytes < 1) throw new IllegalArgumentException("chunk size must be at least 1 byte, got " + chunkBytes);
         }
     }
 
     public WritePlan {
-        if (offset < 0) throw new IllegalArgumentException("an offset must not be negative, got " + offset);
+        if (offset < 0) throw new IllegalArgumentException("offset must not be negative, got " + offset);
     }
 
     /** A whole file of unknown length, in chunks of 4 MiB. */

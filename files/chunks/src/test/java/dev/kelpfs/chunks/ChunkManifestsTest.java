@@ -42,7 +42,7 @@ class ChunkManifestsTest {
         List<FileChunk> visited = new ArrayList<>();
         manifests.visit(folded, visited::add);
         assertThat(visited).hasSize(10_004).contains(manifest);
-        assertThat(manifests.resolve(folded, 10_000, 10_001)).as("a part that no manifest covers").hasSize(3);
+        assertThat(manifests.resolve(folded, 10_000, 10_001)).as("a range that no manifest covers").hasSize(3);
         assertThat(manifests.resolve(folded, 0, 1)).hasSize(10_003);
     }
 
@@ -113,7 +113,7 @@ class ChunkManifestsTest {
     void damageIsNamed() throws IOException {
         FileChunk data = write(WritePlan.of(Placement.DEFAULT, 5), 1, 2, 3).toBuilder().setIsChunkManifest(true).build();
 
-        assertThatThrownBy(() -> manifests.resolve(List.of(data), 0, 1)).hasMessageContaining("is no manifest");
+        assertThatThrownBy(() -> manifests.resolve(List.of(data), 0, 1)).hasMessageContaining("is not a valid manifest");
     }
 
     private FileChunk write(WritePlan plan, int... content) throws IOException {

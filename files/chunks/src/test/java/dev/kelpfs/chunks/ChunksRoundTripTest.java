@@ -91,7 +91,7 @@ class ChunksRoundTripTest {
         assertThat(read(List.of(chunk), 2, 6)).isEqualTo("secret".getBytes(StandardCharsets.UTF_8));
 
         stored.bytes()[20] ^= 1;
-        assertThatThrownBy(() -> read(List.of(chunk), 2, 6)).isInstanceOf(IOException.class).hasMessageContaining("was changed");
+        assertThatThrownBy(() -> read(List.of(chunk), 2, 6)).isInstanceOf(IOException.class).hasMessageContaining("was modified");
         assertThat(store.open).hasValue(0);
     }
 
@@ -124,20 +124,20 @@ class ChunksRoundTripTest {
     void aFailedUploadLeavesNothingBehind() {
         store.failingWrite = 3;
         assertThatThrownBy(() -> write(new Seed(1).bytes(6 * CHUNK), 0, format("", false)))
-                .isInstanceOf(IOException.class).hasMessage("write 3 fails as told");
+                .isInstanceOf(IOException.class).hasMessage("injected failure of write 3");
         assertThat(store.chunks).isEmpty();
 
         InputStream broken = new InputStream() {
             @Override
             public int read() throws IOException {
-                throw new IOException("the client is gone");
+                throw new IOException("client disconnected");
             }
         };
         InputStream cutShort = new SequenceInputStream(new ByteArrayInputStream(new byte[4 * CHUNK]), broken);
         assertThatThrownBy(() -> writer.write(cutShort, WritePlan.of(Placement.DEFAULT, 1).withFormat(format("", false))))
-                .isInstanceOf(IOException.class).hasMessage("the client is gone");
+                .isInstanceOf(IOException.class).hasMessage("client disconnected");
         assertThat(store.chunks).isEmpty();
-        assertThat(memory.none().tryGrow(1 << 20)).as("all memory is free again").isTrue();
+        assertThat(memory.none().tryGrow(1 << 20)).as("all memory is released").isTrue();
     }
 
     @Test
@@ -157,7 +157,7 @@ class ChunksRoundTripTest {
         FileChunk chunk = write(new Seed(1).bytes(100), 0, Format.DEFAULT).chunks().get(0);
         FileChunk longer = chunk.toBuilder().setSize(101).build();
 
-        assertThatThrownBy(() -> read(List.of(longer), 0, 101)).hasMessageContaining("has ended after 100 of 101 bytes");
+        assertThatThrownBy(() -> read(List.of(longer), 0, 101)).hasMessageContaining("is truncated: ended after 100 of 101 bytes");
         store.chunks.clear();
         assertThatThrownBy(() -> read(List.of(chunk), 0, 100)).hasMessageContaining("no chunk");
         assertThat(read(List.of(), 3, 4)).as("a hole").isEqualTo(new byte[4]);

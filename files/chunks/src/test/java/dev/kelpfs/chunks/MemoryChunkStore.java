@@ -26,7 +26,7 @@ final class MemoryChunkStore implements ChunkStore {
     @Override
     public FileId put(StoredForm chunk, Placement placement) throws IOException {
         int number = writes.incrementAndGet();
-        if (number == failingWrite) throw new IOException("write " + number + " fails as told");
+        if (number == failingWrite) throw new IOException("injected failure of write " + number);
         FileId id = new FileId(new VolumeId(1), new NeedleKey(number), new Cookie(7));
         chunks.put(id, chunk);
         return id;

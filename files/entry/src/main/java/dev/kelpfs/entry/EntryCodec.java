@@ -27,7 +27,7 @@ public final class EntryCodec {
         try {
             return asRead(name, Entry.parseFrom(stored));
         } catch (InvalidProtocolBufferException damaged) {
-            throw new IOException("the stored entry \"" + name + "\" is damaged: " + damaged.getMessage(), damaged);
+            throw new IOException("stored entry \"" + name + "\" is corrupt: " + damaged.getMessage(), damaged);
         }
     }
 }

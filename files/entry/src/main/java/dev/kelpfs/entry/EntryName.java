@@ -9,7 +9,7 @@ package dev.kelpfs.entry;
 public record EntryName(String directory, String name) {
     /** @throws IllegalArgumentException unless the path begins with a slash */
     public static EntryName of(String path) {
-        if (!path.startsWith("/")) throw new IllegalArgumentException("a path of a filer begins with /, got \"" + path + "\"");
+        if (!path.startsWith("/")) throw new IllegalArgumentException("filer path must start with /, got \"" + path + "\"");
         int end = path.length();
         while (end > 1 && path.charAt(end - 1) == '/') end--;
         int slash = path.lastIndexOf('/', end - 1);

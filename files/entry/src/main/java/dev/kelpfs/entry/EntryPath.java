@@ -22,7 +22,7 @@ public final class EntryPath implements Comparable<EntryPath> {
      * @throws EntryPathException if it is invalid; the message says why
      */
     public static EntryPath parse(String text) {
-        if (text.isEmpty() || text.charAt(0) != '/') throw new EntryPathException("a path starts with a slash, got \"" + text + "\"");
+        if (text.isEmpty() || text.charAt(0) != '/') throw new EntryPathException("path must start with a slash, got \"" + text + "\"");
         int end = text.length() > 1 && text.endsWith("/") ? text.length() - 1 : text.length();
         if (end == 1) return ROOT;
         int bytes = 0;
@@ -32,7 +32,7 @@ public final class EntryPath implements Comparable<EntryPath> {
             bytes += 1 + checkedBytes(text, from, to);
             from = to + 1;
         }
-        if (bytes > MAX_BYTES) throw EntryPathException.tooLong("a path has at most " + MAX_BYTES + " bytes, got " + bytes);
+        if (bytes > MAX_BYTES) throw EntryPathException.tooLong("path must be at most " + MAX_BYTES + " bytes, got " + bytes);
         return new EntryPath(end == text.length() ? text : text.substring(0, end));
     }
 
@@ -49,7 +49,7 @@ public final class EntryPath implements Comparable<EntryPath> {
 
     /** @throws EntryPathException if the name is invalid */
     public EntryPath child(String name) {
-        if (name.indexOf('/') >= 0) throw new EntryPathException("a name holds no slash, got \"" + name + "\"");
+        if (name.indexOf('/') >= 0) throw new EntryPathException("name must not contain a slash, got \"" + name + "\"");
         checkedBytes(name, 0, name.length());
         return new EntryPath(isRoot() ? "/" + name : text + "/" + name);
     }
@@ -88,14 +88,14 @@ public final class EntryPath implements Comparable<EntryPath> {
 
     /** @return the number of bytes of a name in UTF-8 */
     private static int checkedBytes(String text, int from, int to) {
-        if (from == to) throw new EntryPathException("a name must not be empty, got one in \"" + text + "\"");
+        if (from == to) throw new EntryPathException("path contains an empty name: \"" + text + "\"");
         int bytes = 0;
         for (int i = from; i < to; i++) {
             char c = text.charAt(i);
-            if (c == 0) throw new EntryPathException("a name must not hold the character NUL");
+            if (c == 0) throw new EntryPathException("name must not contain NUL");
             if (Character.isSurrogate(c)) {
                 boolean pair = Character.isHighSurrogate(c) && i + 1 < to && Character.isLowSurrogate(text.charAt(i + 1));
-                if (!pair) throw new EntryPathException("a name must be valid Unicode, got half a character at position " + i);
+                if (!pair) throw new EntryPathException("name must be valid Unicode; unpaired surrogate at position " + i);
                 i++;
                 bytes += 4;
             } else {
@@ -103,10 +103,10 @@ public final class EntryPath implements Comparable<EntryPath> {
             }
         }
         if (bytes > MAX_NAME_BYTES) {
-            throw EntryPathException.tooLong("entry name too long: " + bytes + " bytes, at most " + MAX_NAME_BYTES + " are possible");
+            throw EntryPathException.tooLong("entry name too long: " + bytes + " bytes, the limit is " + MAX_NAME_BYTES);
         }
         if (text.charAt(from) == '.' && (to - from == 1 || (to - from == 2 && text.charAt(from + 1) == '.'))) {
-            throw new EntryPathException("no entry is named . or .., got \"" + text + "\"");
+            throw new EntryPathException("name must not be . or .., got \"" + text + "\"");
         }
         return bytes;
     }

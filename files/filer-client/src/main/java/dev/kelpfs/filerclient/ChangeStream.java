@@ -47,7 +47,7 @@ public final class ChangeStream implements AutoCloseable {
         try {
             return responses.hasNext() ? Optional.of(responses.next()) : Optional.empty();
         } catch (StatusRuntimeException failed) {
-            throw FilerException.of("following changes", filer, failed, List.of());
+            throw FilerException.of("change subscription", filer, failed, List.of());
         }
     }
 

@@ -57,7 +57,7 @@ public final class ConditionalChanges {
 
     /** Changes parts of a file or directory. It is sent again if its response was lost, unless it appends. */
     public EntryOutcome modify(EntryModification request) throws FilerException {
-        return calls.call("change of " + request.getPath(), repeat(request), (filer, address) -> modify(filer, request));
+        return calls.call("modification of " + request.getPath(), repeat(request), (filer, address) -> modify(filer, request));
     }
 
     /**
@@ -66,7 +66,7 @@ public final class ConditionalChanges {
      * @throws FilerException also for a refusal after an attempt without response, which may have taken effect
      */
     public EntryOutcome modifyCertainly(EntryModification request) throws FilerException {
-        return certain("change of " + request.getPath(), repeat(request), (filer, address) -> modify(filer, request));
+        return certain("modification of " + request.getPath(), repeat(request), (filer, address) -> modify(filer, request));
     }
 
     private EntryOutcome modify(SeaweedFilerBlockingStub filer, EntryModification request) {
@@ -87,7 +87,7 @@ public final class ConditionalChanges {
         });
         if (attempts[0] == 1 || outcome.getRefusal() == EntryRefusal.ENTRY_ACCEPTED) return outcome;
         throw new FilerException(FilerException.Reason.OUTCOME_UNKNOWN,
-                outcome.getReason() + "; the response to the same request before was lost, and it may have taken effect");
+                outcome.getReason() + "; an earlier attempt got no response and may have taken effect");
     }
 
     /**

@@ -83,8 +83,7 @@ public final class FileData implements AutoCloseable {
      */
     public InputStream open(Entry entry, long offset, long length) throws IOException {
         if (EntryContent.isRemoteOnly(entry)) {
-            throw new IOException("the content of " + entry.getName() + " is only at the remote storage "
-                    + entry.getRemoteEntry().getStorageName() + "; remote.cache in weed shell fetches it");
+            throw new IOException("content of " + entry.getName() + " exists only in remote storage " + entry.getRemoteEntry().getStorageName() + "; fetch it with remote.cache in weed shell");
         }
         if (!entry.getContent().isEmpty()) {
             int end = Math.toIntExact(offset + length);
@@ -224,7 +223,7 @@ public final class FileData implements AutoCloseable {
      */
     public FileChunk copyTo(String path, FileChunk chunk, VolumeId volume) throws IOException {
         Cluster now = cluster();
-        FileId old = ChunkIds.of(chunk).orElseThrow(() -> new IOException("\"" + chunk.getFileId() + "\" is no file id"));
+        FileId old = ChunkIds.of(chunk).orElseThrow(() -> new IOException("\"" + chunk.getFileId() + "\" is not a valid file id"));
         byte[] content;
         try (InputStream in = now.client.get(old)
                 .orElseThrow(() -> new IOException("chunk " + old + " is not on any volume server")).body()) {

@@ -115,7 +115,7 @@ final class FilerCalls {
     private static FilerException withoutResponse(String what, Object filer, StatusRuntimeException failed, boolean wasSent) {
         String text = what + " at filer " + filer + ": " + GrpcStatusText.of(failed.getStatus());
         return wasSent
-                ? new FilerException(Reason.OUTCOME_UNKNOWN, text + "; no response, so it may have taken effect", failed)
+                ? new FilerException(Reason.OUTCOME_UNKNOWN, text + "; no response received, the request may have taken effect", failed)
                 : new FilerException(Reason.UNREACHABLE, text, failed);
     }
 

@@ -107,7 +107,7 @@ public final class FilerClient implements AutoCloseable {
 
     /** The settings of the filer. */
     public GetFilerConfigurationResponse configuration() throws FilerException {
-        return calls.call("asking for the configuration", Repeat.SAFE,
+        return calls.call("configuration request", Repeat.SAFE,
                 (filer, address) -> filer.getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance()));
     }
 
@@ -117,7 +117,7 @@ public final class FilerClient implements AutoCloseable {
      * @throws FilerException if none does; the later of this limit and the retry timeout has passed then
      */
     public void requireAnswer(Duration limit) throws FilerException {
-        calls.call("asking for the configuration", Repeat.SAFE, (filer, address) -> filer
+        calls.call("configuration request", Repeat.SAFE, (filer, address) -> filer
                 .withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS)
                 .getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance()));
     }
@@ -154,7 +154,7 @@ public final class FilerClient implements AutoCloseable {
      * @return empty after the last entry, and if there is no such directory
      */
     public List<Entry> list(String directory, String after, String prefix, int limit) throws FilerException {
-        if (limit < 1) throw new IllegalArgumentException("a page has at least one entry, got " + limit);
+        if (limit < 1) throw new IllegalArgumentException("page limit must be at least 1, got " + limit);
         ListEntriesRequest request = ListEntriesRequest.newBuilder()
                 .setDirectory(directory).setStartFromFileName(after).setPrefix(prefix).setLimit(limit).build();
         return calls.call("listing of " + directory, List.of(directory), Repeat.SAFE, (filer, address) -> {
@@ -224,7 +224,7 @@ public final class FilerClient implements AutoCloseable {
 
     /** Capacity and usage of the cluster. */
     public StatisticsResponse statistics() throws FilerException {
-        return calls.call("asking for statistics", Repeat.SAFE,
+        return calls.call("statistics request", Repeat.SAFE,
                 (filer, address) -> filer.statistics(StatisticsRequest.getDefaultInstance()));
     }
 
@@ -277,28 +277,28 @@ public final class FilerClient implements AutoCloseable {
         CacheRemoteObjectToLocalClusterRequest request = CacheRemoteObjectToLocalClusterRequest.newBuilder()
                 .setDirectory(name.directory()).setName(name.name()).build();
         // The response comes when all is there, which takes long for a large file.
-        return calls.call("fetching of " + path, List.of(path), Repeat.SAFE, (filer, address) ->
+        return calls.call("remote fetch of " + path, List.of(path), Repeat.SAFE, (filer, address) ->
                 filer.withDeadlineAfter(MAX_FETCH_HOURS, TimeUnit.HOURS).cacheRemoteObjectToLocalCluster(request).getEntry());
     }
 
     /** Takes, frees or renews locks of files. Taking one never waits. Source: docs/protocol/filer.md, File locks */
     public PosixLockResponse lock(PosixLockRequest request) throws FilerException {
-        return calls.call("lock of " + request.getKey(), Repeat.SAFE, (filer, address) -> filer.posixLock(request));
+        return calls.call("lock request for " + request.getKey(), Repeat.SAFE, (filer, address) -> filer.posixLock(request));
     }
 
     /** The value of a key in the filer's key-value store; empty if there is none. */
     public ByteString value(ByteString key) throws FilerException {
         KvGetRequest request = KvGetRequest.newBuilder().setKey(key).build();
-        return calls.call("reading of a value", Repeat.SAFE, (filer, address) -> filer.kvGet(request).getValue());
+        return calls.call("key-value get", Repeat.SAFE, (filer, address) -> filer.kvGet(request).getValue());
     }
 
     /** Stores a value under a key; an empty one removes the key. */
     public void putValue(ByteString key, ByteString value) throws FilerException {
         KvPutRequest request = KvPutRequest.newBuilder().setKey(key).setValue(value).build();
-        calls.call("storing of a value", Repeat.SAFE, (filer, address) -> {
+        calls.call("key-value put", Repeat.SAFE, (filer, address) -> {
             String error = filer.kvPut(request).getError();
             if (error.isEmpty()) return error;
-            throw FilerException.of("storing of a value", address, ErrorCode.OTHER, error);
+            throw FilerException.of("key-value put", address, ErrorCode.OTHER, error);
         });
     }
 

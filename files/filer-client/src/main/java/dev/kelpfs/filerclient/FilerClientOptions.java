@@ -30,9 +30,9 @@ public record FilerClientOptions(
 
     public FilerClientOptions {
         filers = List.copyOf(filers);
-        if (filers.isEmpty()) throw new IllegalArgumentException("a filer client needs the address of at least one filer");
+        if (filers.isEmpty()) throw new IllegalArgumentException("at least one filer address is required");
         if (retryTimeout.isNegative() || requestTimeout.isNegative() || requestTimeout.isZero()) {
-            throw new IllegalArgumentException("times must not be negative: " + retryTimeout + ", " + requestTimeout);
+            throw new IllegalArgumentException("timeouts must not be negative: " + retryTimeout + ", " + requestTimeout);
         }
     }
 

@@ -41,7 +41,7 @@ public final class FilerException extends IOException implements Refusal {
         OUTCOME_UNKNOWN
     }
 
-    private static final String IN_LOG = "the filer refused it; the logs of the servers say why";
+    private static final String IN_LOG = "the filer rejected the request; see the server logs for details";
 
     private final Reason reason;
     private final String explanation;
@@ -56,8 +56,8 @@ public final class FilerException extends IOException implements Refusal {
     }
 
     FilerException(Reason reason, String message, Throwable cause) {
-        this(reason, message, reason == Reason.UNREACHABLE ? "the filer cannot be reached now; try again later"
-                : "no filer has said whether it took effect; look before you try again", cause);
+        this(reason, message, reason == Reason.UNREACHABLE ? "the filer is currently unreachable; try again later"
+                : "no response from the filer; check whether the request took effect before retrying", cause);
     }
 
     private FilerException(Reason reason, String message, String explanation, @Nullable Throwable cause) {
@@ -69,7 +69,7 @@ public final class FilerException extends IOException implements Refusal {
     }
 
     private FilerException(FilerException refused) {
-        super(refused.getMessage() + "; an earlier attempt without a response may have taken effect", refused);
+        super(refused.getMessage() + "; an earlier attempt got no response and may have taken effect", refused);
         this.reason = refused.reason;
         this.explanation = refused.explanation;
         this.isAfterUnansweredAttempt = true;

@@ -109,12 +109,12 @@ public final class Transaction {
                 }
             }
         } finally {
-            if (!isOver) transaction.requests().cancel("the step was given up", null);
+            if (!isOver) transaction.requests().cancel("transaction aborted", null);
         }
     }
 
     private ClientCallStreamObserver<TransactionRequest> requests() {
-        return Objects.requireNonNull(responses.requests, "the call has started");
+        return Objects.requireNonNull(responses.requests, "call not started");
     }
 
     private void send(TransactionRequest.Builder request) {
@@ -133,14 +133,14 @@ public final class Transaction {
             event = responses.events.take();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new FilerException(Reason.OUTCOME_UNKNOWN, "interrupted in a transaction", interrupted);
+            throw new FilerException(Reason.OUTCOME_UNKNOWN, "interrupted during a transaction", interrupted);
         }
         TransactionResponse response = event.response;
         if (response == null) throw event.end.asRuntimeException();
         if (response.getResponseCase() == ResponseCase.RESTARTED) throw new Restarted();
         if (response.getResponseCase() == ResponseCase.OUTCOME) requireAccepted(response.getOutcome());
         if (response.getResponseCase() == expected) return response;
-        throw new FilerException(Reason.REFUSED, "the filer answered " + response.getResponseCase() + ", expected " + expected);
+        throw new FilerException(Reason.REFUSED, "unexpected filer response " + response.getResponseCase() + ", expected " + expected);
     }
 
     private static void requireAccepted(EntryOutcome outcome) throws FilerException {

@@ -112,7 +112,7 @@ public final class GroupedReads<K> {
         } catch (IOException failed) {
             group.forEach(each -> each.failure = failed);
         } catch (RuntimeException | Error bug) {
-            IOException failure = new IOException("the names could not be read: " + bug, bug);
+            IOException failure = new IOException("metadata read failed: " + bug, bug);
             group.forEach(each -> each.failure = failure);
         }
     }

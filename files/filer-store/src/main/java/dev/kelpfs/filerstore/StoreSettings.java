@@ -54,7 +54,7 @@ public record StoreSettings(String type, String section, Configuration configura
         long value = configuration.integer(key(name), otherwise);
         if (value >= least && value <= most) return (int) value;
         throw new ConfigurationException(
-                key(name) + " must be from " + least + " to " + most + ", got " + value + " from " + configuration.origin(key(name)));
+                key(name) + " must be between " + least + " and " + most + ", got " + value + " from " + configuration.origin(key(name)));
     }
 
     /**
@@ -71,8 +71,7 @@ public record StoreSettings(String type, String section, Configuration configura
         try {
             return new TlsSettings(Configuration.of(variables), files).outgoingHttp().tls().orElseThrow().context();
         } catch (ConfigurationException wrong) {
-            throw new ConfigurationException("the files of " + key(authority) + ", " + key(certificate) + " and " + key(privateKey)
-                    + " cannot be used: " + wrong.getMessage(), wrong);
+            throw new ConfigurationException("cannot load the TLS files from " + key(authority) + ", " + key(certificate) + " and " + key(privateKey) + ": " + wrong.getMessage(), wrong);
         }
     }
 

@@ -24,8 +24,7 @@ public record UnlistedDirectories(Set<String> paths) {
     /** @throws IOException if there is no list of that directory: an empty one would say that nothing is in it */
     public void requireList(String directory) throws IOException {
         if (!contains(directory)) return;
-        throw new ConflictingStateException("superLargeDirectories in filer.toml has " + directory + ", so there is no list of what is in"
-                + " it. It cannot be listed, renamed or deleted; the files in it can be read, written and deleted by their names");
+        throw new ConflictingStateException(directory + " is in superLargeDirectories in filer.toml and has no listing, so it cannot be listed, renamed or" + " deleted; its files can still be read, written and deleted by name");
     }
 
     /** @throws IOException if there is no list of that directory, or of one below it */

@@ -29,7 +29,7 @@ public record FilerConfig(
         EntryPath buckets, DefaultPlacement placement, HttpSettings http, EndpointPolicy remoteEndpoints) {
     public FilerConfig {
         masters = List.copyOf(masters);
-        if (masters.isEmpty()) throw new IllegalArgumentException("a filer needs the address of a master; give one with -master");
+        if (masters.isEmpty()) throw new IllegalArgumentException("a master address is required; specify one with -master");
     }
 
     /** Settings with the defaults of {@code weed filer}. */

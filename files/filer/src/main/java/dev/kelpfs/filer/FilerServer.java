@@ -100,7 +100,7 @@ public final class FilerServer {
         ChangeLog log = ChangeLog.open(store, environment.clock(), environment.random());
         // Not right after a start: other filers may have been off, too, and still need the events.
         server.addPart(new PeriodicTask(
-                "removing old events", Thread.ofVirtual().name("kelp-filer-retention").factory(), environment.ticker(),
+                "change log retention", Thread.ofVirtual().name("kelp-filer-retention").factory(), environment.ticker(),
                 BETWEEN_RETENTIONS, () -> log.forget(store.eventRetention())).start());
         PathRulesFile rules = new PathRulesFile();
         KelpClient members = server.addPart(KelpClient.connect(ClientOptions.of(config.masters())

@@ -47,7 +47,7 @@ final class PathRulesFile implements Supplier<PathRules>, AutoCloseable {
         thread = Thread.ofVirtual().name("kelp-filer-rules").start(() -> loadFirst(names, chunks));
         try {
             if (!firstAttempt.await(START_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
-                LOG.warn("{} is still being read; until then, nothing can be written", PathRules.FILE);
+                LOG.warn("{} is still loading; writes are rejected until it is loaded", PathRules.FILE);
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
@@ -70,17 +70,17 @@ final class PathRulesFile implements Supplier<PathRules>, AutoCloseable {
 
     /** @return false if the file could not be read, and another attempt may succeed */
     private synchronized boolean load(Namespace names, ChunkReader chunks) {
-        String consequence = loaded.isPresent() ? "so the old rules are still used" : "so nothing can be written until it is";
+        String consequence = loaded.isPresent() ? "keeping the previous rules" : "rejecting writes until it is loaded";
         try {
             Optional<Entry> file = names.find(PathRules.FILE);
             loaded = Optional.of(file.isEmpty() ? PathRules.NONE : PathRules.parse(text(file.get(), chunks)));
             return true;
         } catch (InvalidProtocolBufferException wrong) {
-            LOG.error("{} is not valid, {}; replace or delete it: {}", PathRules.FILE, consequence, wrong.getMessage());
+            LOG.error("{} is invalid, {}; replace or delete it: {}", PathRules.FILE, consequence, wrong.getMessage());
             return true;
         } catch (IOException unreadable) {
             if (!Thread.currentThread().isInterrupted()) {
-                LOG.error("{} cannot be read, {}: {}", PathRules.FILE, consequence, unreadable.getMessage());
+                LOG.error("cannot read {}, {}: {}", PathRules.FILE, consequence, unreadable.getMessage());
             }
             return false;
         }
@@ -89,7 +89,7 @@ final class PathRulesFile implements Supplier<PathRules>, AutoCloseable {
     private static String text(Entry file, ChunkReader chunks) throws IOException {
         if (!file.getContent().isEmpty()) return file.getContent().toStringUtf8();
         long bytes = EntryContent.size(file);
-        if (bytes > MAX_BYTES) throw new IOException("it has " + bytes + " bytes; at most " + MAX_BYTES + " are read");
+        if (bytes > MAX_BYTES) throw new IOException("file too large: " + bytes + " bytes, the limit is " + MAX_BYTES);
         try (InputStream in = chunks.open(file.getChunksList(), 0, bytes)) {
             return new String(in.readAllBytes(), UTF_8);
         }

@@ -33,7 +33,7 @@ public final class StoreImport {
      */
     public static Result run(Path from, Path store, Disk disk, LongConsumer progress) throws IOException {
         if (disk.isDirectory(store)) {
-            throw new IOException(store + " holds the names of a filer already; move it away if they are not needed, and try again");
+            throw new IOException(store + " already contains filer metadata; if it is no longer needed, move it aside and try again");
         }
         Path work = store.resolveSibling(store.getFileName() + ".import");
         disk.deleteTree(work);
@@ -62,7 +62,7 @@ public final class StoreImport {
             target.sync();
         }
         if (sizes(from, disk).equals(before)) return copied;
-        throw new IOException("a filer has changed the names in " + from + " meanwhile; stop it, and try again");
+        throw new IOException("a filer modified the metadata in " + from + " during the import; stop it and try again");
     }
 
     private static Map<Path, Long> sizes(Path directory, Disk disk) throws IOException {

@@ -88,18 +88,16 @@ final class StoreSections {
         }
         enabled.addAll(plugins(configuration));
         if (enabled.size() > 1) {
-            throw new ConfigurationException("filer.toml enables several stores, " + String.join(" and ", enabled) + "; leave one of them");
+            throw new ConfigurationException("filer.toml enables multiple stores (" + String.join(" and ", enabled) + "); enable only one");
         }
         if (enabled.isEmpty() || EMBEDDED.contains(enabled.getFirst())) {
             Map<EntryPath, String> others = forPaths(configuration);
             if (others.isEmpty()) return Optional.empty();
-            throw new ConfigurationException("[" + others.values().iterator().next() + "] keeps a part of the names in a database; this"
-                    + " release can do that only if the others are in a database, too. Enable one for them, such as [redis2]");
+            throw new ConfigurationException("[" + others.values().iterator().next() + "] is a path-specific store, which this release supports only if the default store is also a" + " database. Enable one, such as [redis2]");
         }
         String store = enabled.getFirst();
         if (BUILT.containsKey(store) || store.startsWith(DatabaseChoice.PLUGIN)) return Optional.of(store);
-        throw new ConfigurationException(store + ".enabled is set by " + configuration.origin(store + ".enabled")
-                + ", but this release cannot keep names there. The nearest that it can use is " + NEAREST.get(store));
+        throw new ConfigurationException(store + ".enabled is set by " + configuration.origin(store + ".enabled") + ", but this release does not support that metadata store. The closest supported store is " + NEAREST.get(store));
     }
 
     /** The key with the directory of the store inside the filer, if the file chooses one. */
@@ -136,14 +134,12 @@ final class StoreSections {
             String section = parts[0] + "." + parts[1];
             if (!configuration.flag(section + ".enabled", false)) continue;
             if (!BUILT.containsKey(parts[0])) {
-                throw new ConfigurationException("[" + section + "], set by " + configuration.origin(key) + ", keeps names in a store that"
-                        + " is not built for single paths; use one of " + String.join(", ", new TreeSet<>(BUILT.keySet())));
+                throw new ConfigurationException("[" + section + "], set by " + configuration.origin(key) + ", is not supported as a path-specific store; use one of " + String.join(", ", new TreeSet<>(BUILT.keySet())));
             }
             EntryPath location = location(key, configuration);
             for (EntryPath other : sections.keySet()) {
                 if (!location.equals(other) && !location.isBelow(other) && !other.isBelow(location)) continue;
-                throw new ConfigurationException("[" + section + "] and [" + sections.get(other) + "] of filer.toml both have the names"
-                        + " below " + (other.isBelow(location) ? other : location) + "; leave one of them");
+                throw new ConfigurationException("[" + section + "] and [" + sections.get(other) + "] in filer.toml both cover the paths below " + (other.isBelow(location) ? other : location) + "; enable only one");
             }
             sections.put(location, section);
         }
@@ -160,7 +156,6 @@ final class StoreSections {
         } catch (EntryPathException wrong) {
             throw new ConfigurationException(key + ", set by " + configuration.origin(key) + ": " + wrong.getMessage(), wrong);
         }
-        throw new ConfigurationException(key + ", set by " + configuration.origin(key)
-                + ", must be a directory below the root with a slash at the end, such as /archive/, got " + text);
+        throw new ConfigurationException(key + ", set by " + configuration.origin(key) + ", must be a non-root directory with a trailing slash, such as /archive/, got " + text);
     }
 }

@@ -56,14 +56,14 @@ final class UnusedNames implements AutoCloseable {
         ForgetServerRequest request = ForgetServerRequest.newBuilder().setServer(Integer.toHexString(store)).setIsFiler(true).build();
         for (int attempt = 1; ; attempt++) {
             try {
-                masters.ask("removal of names without files", leader -> MastersGrpc.newBlockingStub(leader.getChannel())
+                masters.ask("deregistration of an unused metadata store", leader -> MastersGrpc.newBlockingStub(leader.getChannel())
                         .withDeadlineAfter(ANSWER_MILLIS, TimeUnit.MILLISECONDS).forgetServer(request));
                 return;
             } catch (KelpException refused) {
                 // The leader may learn a moment later that this filer has gone.
                 boolean isEarly = ErrorCode.of(refused) == ErrorCode.STILL_CONNECTED;
                 if (!isEarly || attempt == TRIES) {
-                    LOG.debug("the masters go on to remember this filer, which has no files: {}", refused.getMessage());
+                    LOG.debug("failed to deregister this empty filer from the masters: {}", refused.getMessage());
                     return;
                 }
             }

@@ -91,7 +91,7 @@ class FilerClientTest {
     private static Reason reasonOf(FilerAction action) {
         try {
             action.run();
-            throw new AssertionError("it was not refused");
+            throw new AssertionError("expected a FilerException");
         } catch (FilerException refused) {
             return refused.reason();
         } catch (IOException other) {
@@ -156,7 +156,7 @@ class FilerClientTest {
         assertThat(filer.list("/alone", "", "", 9)).extracting(Entry::getName).containsExactly("a");
         assertThat(filer.list("/alone/a", "", "", 9)).extracting(Entry::getName).containsExactly("b");
 
-        assertThat(filer.find("/alone/a")).as("the writer expects that it makes the directory itself").isEmpty();
+        assertThat(filer.find("/alone/a")).as("the writer expects to create the directory itself").isEmpty();
         Entry directory = Entry.newBuilder().setName("a").setIsDirectory(true)
                 .setAttributes(FuseAttributes.newBuilder().setFileMode(EntryMode.DIRECTORY | 0700)).build();
         CreateEntryRequest made = CreateEntryRequest.newBuilder().setDirectory("/alone").setEntry(directory).setOExcl(true).build();
@@ -168,7 +168,7 @@ class FilerClientTest {
         assertThat(filer.find("/alone/moved")).isPresent();
         filer.create(alone);
         store("/alone/a/b/g", "x");
-        assertThat(filer.find("/alone/a/b")).as("something was stored in it").isPresent();
+        assertThat(filer.find("/alone/a/b")).as("a regular write creates the directory").isPresent();
     }
 
     @Test
@@ -206,7 +206,7 @@ class FilerClientTest {
             client.create(CreateEntryRequest.newBuilder().setDirectory("/").setEntry(Entry.newBuilder().setName("mark")).build());
             assertThat(changes.next()).isPresent();
             stopping.close();
-            assertThatThrownBy(changes::next).hasMessageContaining("this filer is stopping");
+            assertThatThrownBy(changes::next).hasMessageContaining("filer is shutting down");
         }
     }
 
@@ -248,7 +248,7 @@ class FilerClientTest {
         filer.create(CreateEntryRequest.newBuilder()
                 .setDirectory("/links").setEntry(shared.toBuilder().setName("two")).setSkipCheckParentDirectory(true).build());
         FileId first = FileId.parse(shared.getChunks(0).getFileId());
-        assertThatThrownBy(() -> filer.putValue(shared.getHardLinkId(), ByteString.EMPTY)).as("it is no value of clients")
+        assertThatThrownBy(() -> filer.putValue(shared.getHardLinkId(), ByteString.EMPTY)).as("hard link records are not writable through the KV API")
                 .hasMessageContaining("hard_link_id");
 
         FileChunk data = filer.data().write("/links/two", "newer".getBytes(UTF_8), 0, Placement.DEFAULT, false);
@@ -265,7 +265,7 @@ class FilerClientTest {
         assertThat(read("/links/one") + read("/links/three")).isEqualTo("xnewer");
         assertThat(filer.find("/links/three").orElseThrow().getHardLinkCounter()).isOne();
         filer.delete(DeleteEntryRequest.newBuilder().setDirectory("/links").setName("three").setIsDeleteData(true).build());
-        Await.until("data without a name is deleted", LIMIT, () -> isGone(FileId.parse(data.getFileId())));
+        Await.until("data is deleted with the last link", LIMIT, () -> isGone(FileId.parse(data.getFileId())));
     }
 
     private static boolean isGone(FileId chunk) throws IOException {
@@ -283,7 +283,7 @@ class FilerClientTest {
                 .setDirectory("/symbolic").setEntry(link).setSkipCheckParentDirectory(true).build());
         filer.rename("/symbolic/link", "/symbolic/moved");
         FuseAttributes moved = filer.find("/symbolic/moved").orElseThrow().getAttributes();
-        assertThat(moved.getCtime()).as("a rename is a change of the entry").isGreaterThan(5);
+        assertThat(moved.getCtime()).as("a rename updates ctime").isGreaterThan(5);
         assertThat(moved.toBuilder().clearCtime().clearCtimeNs().clearInode().build())
                 .isEqualTo(link.getAttributes().toBuilder().setAtime(5).build());
         assertThat(filer.find("/symbolic/moved/file")).isEmpty();
@@ -309,7 +309,7 @@ class FilerClientTest {
         filer.putValue(key, ByteString.copyFromUtf8("12"));
         assertThat(filer.value(key).toStringUtf8()).isEqualTo("12");
         assertThatThrownBy(() -> filer.putValue(ByteString.copyFromUtf8("kelp.events-forgotten"), key))
-                .hasMessageContaining("belong to the filer");
+                .hasMessageContaining("are reserved for the filer");
     }
 
     @Test

@@ -35,7 +35,7 @@ class PathRulesFileTest {
             assertThat(refused.status()).isEqualTo(507);
             assertThat(refused.text()).contains("/etc/seaweedfs/filer.conf cannot be read");
             cluster.startVolumes();
-            Await.until("the rules are read", Await.LONGEST, () -> put(filer, "/free?saveInside=true", "x") == 201);
+            Await.until("the rules are loaded", Await.LONGEST, () -> put(filer, "/free?saveInside=true", "x") == 201);
             assertThat(put(filer, "/fixed/a?saveInside=true", "x")).isEqualTo(507);
         }
     }

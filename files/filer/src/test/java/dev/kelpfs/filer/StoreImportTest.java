@@ -42,7 +42,7 @@ class StoreImportTest {
         List<Long> progress = new ArrayList<>();
         assertThat(StoreImport.run(old, directory.resolve("filer"), RealDisk.create(), progress::add)).isEqualTo(new Result(5, 0));
         assertThat(progress).last().isEqualTo(5L);
-        assertThat(files(old)).as("the old store").isEqualTo(before);
+        assertThat(files(old)).as("the source store is unchanged").isEqualTo(before);
         try (EntryStore store = RocksDbStore.open(directory.resolve("filer"))) {
             List<String> names = new ArrayList<>();
             store.list(EntryPath.parse("/pictures/2026"), NameRange.ALL, entry -> names.add(entry.getName()));

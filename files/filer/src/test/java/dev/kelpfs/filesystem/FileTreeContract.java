@@ -133,7 +133,7 @@ abstract class FileTreeContract {
                     stored.addAll(written.chunks());
                     return entry(written);
                 }, entry -> put(path.parent(), entry)));
-        Await.until("the data is gone", Await.LONGEST, () -> !isStored(ChunkIds.of(stored.getFirst()).orElseThrow()));
+        Await.until("the data is deleted", Await.LONGEST, () -> !isStored(ChunkIds.of(stored.getFirst()).orElseThrow()));
     }
 
     @Test
@@ -141,8 +141,8 @@ abstract class FileTreeContract {
         EntryPath path = EntryPath.parse("/" + name() + "/given-up");
         assertThatThrownBy(() -> files().change(List.of(path), changes -> {
             changes.put(path, Entry.getDefaultInstance());
-            throw new IOException("given up");
-        })).hasMessageContaining("given up");
+            throw new IOException("step aborted");
+        })).hasMessageContaining("step aborted");
         assertThat(files().find(path)).isEmpty();
     }
 

@@ -48,7 +48,7 @@ class OpenFileTest {
         public WrittenContent store(EntryPath path, InputStream content, WriteTerms terms) throws IOException {
             if (refusedPieces > 0) {
                 refusedPieces--;
-                throw new IOException("no volume server answers");
+                throw new IOException("no volume server responds");
             }
             return super.store(path, content, terms);
         }
@@ -58,7 +58,7 @@ class OpenFileTest {
             T result = super.change(paths, step);
             if (!losesAnswer) return result;
             losesAnswer = false;
-            throw new IOException("the connection broke before the answer came");
+            throw new IOException("connection lost before the response arrived");
         }
     }
 
@@ -110,8 +110,8 @@ class OpenFileTest {
         assertThatThrownBy(() -> {
             for (int i = 0; i < 5; i++) write(file, new byte[PIECE_BYTES], (long) i * PIECE_BYTES);
             file.commit();
-        }).hasMessageContaining("no volume server answers");
-        assertThatThrownBy(file::commit).hasMessageContaining("no volume server answers");
+        }).hasMessageContaining("no volume server responds");
+        assertThatThrownBy(file::commit).hasMessageContaining("no volume server responds");
         file.discard();
         assertThat(content()).isEqualTo("the old content");
     }
@@ -150,7 +150,7 @@ class OpenFileTest {
         file.truncate(0);
         write(file, "new".getBytes(UTF_8), 0);
         files.losesAnswer = true;
-        assertThatThrownBy(file::commit).hasMessageContaining("before the answer came");
+        assertThatThrownBy(file::commit).hasMessageContaining("before the response arrived");
         file.discard();
         assertThat(content()).isEqualTo("new");
     }

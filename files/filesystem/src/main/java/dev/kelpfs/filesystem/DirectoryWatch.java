@@ -53,7 +53,7 @@ final class DirectoryWatch implements AutoCloseable {
                 }
             } catch (FilerException failed) {
                 if (isClosed()) return;
-                if (!isLost) LOG.warn("changes of {} are not followed until the filer answers: {}", directory, failed.getMessage());
+                if (!isLost) LOG.warn("cannot watch {} until the filer responds: {}", directory, failed.getMessage());
                 isLost = true;
             }
             if (isClosed() || !pause()) return;

@@ -224,7 +224,7 @@ public final class LocalFileTree implements FileTree {
     public void follow(long afterNanos, Follower follower) throws IOException {
         MemoryReads.requireWaiting();
         long forgotten = files.log().droppedUntilNanos();
-        if (afterNanos != 0 && afterNanos < forgotten) throw new ForgottenChangesException("the filer has the changes after " + forgotten);
+        if (afterNanos != 0 && afterNanos < forgotten) throw new ForgottenChangesException("the filer retains only changes after " + forgotten);
         new Subscription(files.log(), Ticker.system(), RemoteFileTree.changes(buckets(), afterNanos), follower::next).run(() -> false);
     }
 

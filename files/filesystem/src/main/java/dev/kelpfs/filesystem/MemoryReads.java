@@ -42,7 +42,7 @@ public final class MemoryReads {
         private static final WouldWaitException ONLY = new WouldWaitException();
 
         private WouldWaitException() {
-            super("this cannot be answered from memory", null, false, false);
+            super("cannot be served from memory", null, false, false);
         }
     }
 

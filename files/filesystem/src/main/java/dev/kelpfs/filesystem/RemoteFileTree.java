@@ -70,8 +70,7 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
             client.conditionally().transact(List.of(), changes -> true);
         } catch (FilerException refused) {
             if (refused.reason() != Reason.REFUSED) throw refused;
-            throw new IOException("the filer at " + options.filers() + " does not change several entries in one step, as this gateway"
-                    + " needs it; start weed filer of Kelp there (" + refused.getMessage() + ")", refused);
+            throw new IOException("the filer at " + options.filers() + " does not support multi-entry transactions, which this gateway requires;" + " run Kelp's weed filer there (" + refused.getMessage() + ")", refused);
         }
     }
 

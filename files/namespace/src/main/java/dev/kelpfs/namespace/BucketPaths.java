@@ -76,8 +76,7 @@ public record BucketPaths(EntryPath directory) {
     /** @throws NamespaceException if this path is a bucket with a name that is invalid in S3; called only for new entries */
     void requireName(EntryPath made) throws NamespaceException {
         if (!isBucket(made) || isName(made.name())) return;
-        throw new NamespaceException(Reason.INVALID, "\"" + made.name() + "\" cannot be the name of a bucket: 3 to 63 lower-case letters,"
-                + " digits, dots and hyphens are allowed, and no form that stands for something else");
+        throw new NamespaceException(Reason.INVALID, "\"" + made.name() + "\" is not a valid bucket name: use 3 to 63 lowercase letters, digits, dots and hyphens, and avoid" + " reserved patterns");
     }
 
     /**
@@ -85,9 +84,9 @@ public record BucketPaths(EntryPath directory) {
      * @throws NamespaceException if the move would leave data in the wrong collection
      */
     void requireMove(EntryPath from, EntryPath to, boolean isDirectory) throws NamespaceException {
-        if (isDirectory && isBucket(from)) throw new NamespaceException(Reason.INVALID, "a bucket keeps its name, and " + from + " is one");
+        if (isDirectory && isBucket(from)) throw new NamespaceException(Reason.INVALID, from + " is a bucket, and buckets cannot be renamed");
         if (!of(from).equals(of(to)) || (isDirectory && isBucket(to))) {
-            throw new NamespaceException(Reason.INVALID, "nothing moves between buckets or over the edge of one: " + from + " to " + to);
+            throw new NamespaceException(Reason.INVALID, "cannot move across a bucket boundary: " + from + " to " + to);
         }
     }
 }

@@ -62,9 +62,7 @@ final class Deletes {
     /** @throws NamespaceException if files of other filers may have data in a collection */
     void requireOnlyOwner(String collection) throws NamespaceException, IOException {
         if (data.files(collection) == 0 || data.isOnlyOfThisFiler()) return;
-        throw new NamespaceException(Reason.INVALID, "collection " + collection + " may have data of filers with other names, also of"
-                + " stopped ones (see cluster.ps); nothing was deleted."
-                + " s3.bucket.delete in weed shell deletes the bucket with its own data only");
+        throw new NamespaceException(Reason.INVALID, "collection " + collection + " may contain data from filers with a different namespace, including stopped ones (see" + " cluster.ps); nothing was deleted. Use s3.bucket.delete in weed shell to delete only the bucket" + " and its own data");
     }
 
     /** Whether nobody else has data in the collection of a bucket. */

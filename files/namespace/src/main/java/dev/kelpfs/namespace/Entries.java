@@ -95,7 +95,7 @@ final class Entries {
         try {
             return Optional.of(Entry.parseFrom(state.get()).toBuilder().setName(entry.getName()).build());
         } catch (InvalidProtocolBufferException damaged) {
-            throw new IOException("the shared state of the hard link \"" + entry.getName() + "\" is damaged", damaged);
+            throw new IOException("shared state of hard link \"" + entry.getName() + "\" is corrupt", damaged);
         }
     }
 }

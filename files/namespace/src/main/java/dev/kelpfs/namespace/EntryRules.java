@@ -77,8 +77,7 @@ final class EntryRules {
     private static void requireChunkIds(EntryPath path, Entry sent, Optional<Entry> current) throws NamespaceException {
         for (FileChunk chunk : sent.getChunksList()) {
             if (ChunkIds.of(chunk).isPresent() || current.filter(entry -> entry.getChunksList().contains(chunk)).isPresent()) continue;
-            throw new NamespaceException(Reason.INVALID, path + " has a chunk with the file id \"" + chunk.getFileId()
-                    + "\", which is not valid; expected one such as 3,01637037d6");
+            throw new NamespaceException(Reason.INVALID, path + " has a chunk with invalid file id \"" + chunk.getFileId() + "\"; expected an id such as 3,01637037d6");
         }
     }
 
@@ -95,10 +94,10 @@ final class EntryRules {
                 .setAttributes(FuseAttributes.newBuilder().setFileMode(APPENDED_FILE_MODE).setCrtime(nowSeconds)).build());
         if (EntryMode.isDirectory(file)) throw new NamespaceException(Reason.IS_DIRECTORY, path);
         if (!file.getContent().isEmpty()) {
-            throw new NamespaceException(Reason.INVALID, path + " has its content inside its entry; write the whole file anew");
+            throw new NamespaceException(Reason.INVALID, path + " has inline content; rewrite the whole file");
         }
         if (EntryContent.isRemoteOnly(file)) {
-            throw new NamespaceException(Reason.INVALID, path + " has its content at a remote storage; fetch it first (remote.cache)");
+            throw new NamespaceException(Reason.INVALID, "content of " + path + " is in remote storage; fetch it first (remote.cache)");
         }
         Entry.Builder longer = ContentAttributes.remove(file.toBuilder());
         long end = size(file);

@@ -93,7 +93,7 @@ final class MovedFiles {
             Optional<Entry> file = names.find(path).filter(now -> Changes.ids(now).equals(Changes.ids(adopted)));
             if (!ofPath.isNone() && file.isPresent()) isChanged(path, path, file.get(), ofPath);
         } catch (NamespaceException | IOException failed) {
-            LOG.warn("{} was moved, but its data stays where it is not deleted by itself: {}", path, failed.getMessage());
+            LOG.warn("{} was moved, but its data remains in volumes that will not expire with it: {}", path, failed.getMessage());
         }
     }
 
@@ -141,7 +141,7 @@ final class MovedFiles {
                 if (next.isPresent()) change(path, path, next.get());
             });
         } catch (NamespaceException | IOException failed) {
-            LOG.warn("{} was moved to {}, but some files there do not get the rules of that path: {}",
+            LOG.warn("{} was moved to {}, but the new path's rules could not be applied to some files: {}",
                     from, to, failed.getMessage());
         }
     }
@@ -178,7 +178,7 @@ final class MovedFiles {
             if (file.isEmpty() || file.get().hasRemoteEntry()) return;
             if (isChanged(path, place, file.get(), next)) return;
         }
-        throw new NamespaceException(Reason.BUSY, path + " was changed again and again while its data was copied; try again later");
+        throw new NamespaceException(Reason.BUSY, path + " kept changing while its data was being copied; try again later");
     }
 
     private boolean isChanged(EntryPath path, EntryPath place, Entry file, Ttl next) throws NamespaceException, IOException {

@@ -109,7 +109,7 @@ public final class Namespace implements AutoCloseable {
             namespace.announcer.resume();
             return namespace;
         } catch (NamespaceException locked) {
-            throw new IllegalStateException("nobody else holds locks yet", locked);
+            throw new IllegalStateException("no locks should be held yet", locked);
         }
     }
 
@@ -170,7 +170,7 @@ public final class Namespace implements AutoCloseable {
         Optional<EntryPath> versions = BucketPaths.versionsOf(path);
         if (versions.isEmpty() || find(versions.get()).isEmpty()) return;
         throw new NamespaceException(Reason.ALREADY_EXISTS,
-                path + " is an object with versions, which only the S3 gateway keeps; use that; nothing was changed");
+                path + " is a versioned object; nothing was changed; modify it through the S3 gateway");
     }
 
     /** The bucket whose collection has the data at a path: the one that contains the path, or the path itself if it is a bucket. */

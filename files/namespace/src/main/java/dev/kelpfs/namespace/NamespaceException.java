@@ -58,8 +58,7 @@ public final class NamespaceException extends Exception implements Refusal {
 
     /** For an object that the S3 gateway has locked, or a directory that holds it. */
     static NamespaceException locked(EntryPath object) {
-        return new NamespaceException(Reason.WRITE_ONCE, object + " is locked: its retention has not ended, or a legal hold is on;"
-                + " see GetObjectRetention and GetObjectLegalHold of the S3 gateway. Nothing was changed", true);
+        return new NamespaceException(Reason.WRITE_ONCE, object + " is locked by a retention period or legal hold; see GetObjectRetention and GetObjectLegalHold on" + " the S3 gateway. Nothing was changed", true);
     }
 
     /** Whether a lock of the S3 gateway is the reason, and not a path rule. */

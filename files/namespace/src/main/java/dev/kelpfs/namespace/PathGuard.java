@@ -84,7 +84,7 @@ final class PathGuard {
         requireOneName(path, rule, current, next);
         int longest = rule.getMaxFileNameLength();
         if (longest > 0 && next.getNameBytes().size() > longest) {
-            throw new NamespaceException(Reason.NAME_TOO_LONG, path.name() + "; at most " + longest + " bytes are allowed here");
+            throw new NamespaceException(Reason.NAME_TOO_LONG, path.name() + "; the limit for this path is " + longest + " bytes");
         }
         // Who replaces a file may empty it first, and would be refused only then.
         boolean isChanged = current.isPresent() && !next.hasRemoteEntry() && hasOtherData(current.get(), next);
@@ -102,7 +102,7 @@ final class PathGuard {
         if (shared.isEmpty() || !HardLinks.changes(shared.get(), next)) return;
         if (rules.get().isWriteOnceAnywhere(shared.get(), nowSeconds)) {
             throw new NamespaceException(Reason.WRITE_ONCE,
-                    path + " is one of several names of a file that is write-once, and its time is not over; copy the file to change it");
+                    path + " is a hard link to a write-once file that is still under retention;" + " copy the file to modify it");
         }
         boolean isLocked = ObjectLockRules.protects(shared.get(), nowSeconds, true);
         if (isLocked && hasOtherData(shared.get(), next)) throw NamespaceException.locked(path);
@@ -132,7 +132,7 @@ final class PathGuard {
         int known = current.filter(old -> old.getHardLinkId().equals(next.getHardLinkId())).map(Entry::getHardLinkCounter).orElse(1);
         if (next.getHardLinkId().isEmpty() || next.getHardLinkCounter() <= Math.max(1, known)) return;
         throw new NamespaceException(rule.getReadOnly() ? Reason.READ_ONLY : Reason.WRITE_ONCE,
-                path + " cannot be one of several names of a file, because it could be changed by the others");
+                path + " cannot be hard-linked, because it could then be modified through its other names");
     }
 
     /** @throws NamespaceException if the entry must not be deleted or get another name */
@@ -145,7 +145,7 @@ final class PathGuard {
     /** @throws NamespaceException if the entry must not be changed */
     private void requireChangeable(EntryPath path, Entry entry, long nowSeconds) throws NamespaceException {
         if (rules.get().isWriteOnce(path, entry, nowSeconds)) {
-            throw new NamespaceException(Reason.WRITE_ONCE, path + " is write-once and its time is not over");
+            throw new NamespaceException(Reason.WRITE_ONCE, path + " is write-once and still under retention");
         }
     }
 

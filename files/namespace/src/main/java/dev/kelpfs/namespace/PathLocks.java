@@ -138,7 +138,7 @@ final class PathLocks {
     private Held acquire(Set<String> keys) throws NamespaceException, IOException {
         try {
             return acquire(keys, MAX_WAIT).orElseThrow(() -> new NamespaceException(
-                    Reason.BUSY, "another change has held " + keys + " for " + MAX_WAIT.toSeconds() + " s; try again"));
+                    Reason.BUSY, keys + " locked by another change for " + MAX_WAIT.toSeconds() + " s; try again"));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for " + keys);

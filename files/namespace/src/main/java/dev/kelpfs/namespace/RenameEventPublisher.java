@@ -108,7 +108,7 @@ final class RenameEventPublisher implements AutoCloseable {
             try {
                 return step.run();
             } catch (IOException | NamespaceException failed) {
-                LOG.error("the events for the contents of {}, which was renamed to {}, could not be created; retrying in {} s: {}",
+                LOG.error("failed to publish events for the contents of {} (renamed to {}); retrying in {} s: {}",
                         move.getFrom(), move.getTo(), RETRY_SECONDS, failed.getMessage());
                 TimeUnit.SECONDS.sleep(RETRY_SECONDS);
             }
@@ -120,7 +120,7 @@ final class RenameEventPublisher implements AutoCloseable {
     public void close() {
         threads.shutdownNow();
         try {
-            if (!threads.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) LOG.warn("creating events for renames did not stop in time");
+            if (!threads.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) LOG.warn("rename event publisher did not stop in time");
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }

@@ -29,8 +29,8 @@ final class Renames {
     Optional<DirectoryMove> rename(LockedTransaction change, EntryPath from, EntryPath to, RenameOptions options)
             throws NamespaceException, IOException {
         Origin origin = options.origin();
-        if (from.isRoot() || to.isRoot()) throw new NamespaceException(Reason.INVALID, "the root stays where it is");
-        if (to.isBelow(from)) throw new NamespaceException(Reason.INVALID, from + " cannot move into itself, to " + to);
+        if (from.isRoot() || to.isRoot()) throw new NamespaceException(Reason.INVALID, "cannot rename or replace the root");
+        if (to.isBelow(from)) throw new NamespaceException(Reason.INVALID, "cannot move " + from + " into itself (" + to + ")");
         Entry source = change.entries.find(from).orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, from));
         buckets.requireMove(from, to, EntryMode.isDirectory(source));
         if (from.equals(to)) return Optional.empty();

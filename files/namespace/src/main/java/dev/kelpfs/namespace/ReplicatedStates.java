@@ -83,7 +83,7 @@ final class ReplicatedStates {
         try {
             entry.writeTo(out);
         } catch (IOException impossible) {
-            throw new IllegalStateException("the array has the size of the entry", impossible);
+            throw new IllegalStateException("array does not match the entry's serialized size", impossible);
         }
         return bytes;
     }

@@ -101,13 +101,12 @@ final class Writes {
     private void requireNoOldData(LockedTransaction change, EntryPath made, Entry first) throws NamespaceException, IOException {
         DroppedCollections dropped = change.droppedCollections();
         if (!dropped.awaitDeleted(made.name())) {
-            throw new NamespaceException(Reason.BUSY, "the data of the deleted bucket \"" + made.name()
-                    + "\" is still being deleted, which needs a master and the volume servers; try again later, or take another name");
+            throw new NamespaceException(Reason.BUSY, "data of deleted bucket \"" + made.name() + "\" is still being removed, which requires a master and the volume servers;" + " try again later or use another name");
         }
         for (FileChunk chunk : first.getChunksList()) {
             if (!dropped.isDroppedSince(made.name(), chunk.getModifiedTsNs())) continue;
             throw new NamespaceException(
-                    Reason.NOT_FOUND, "the bucket \"" + made.name() + "\", which was deleted while the file was stored");
+                    Reason.NOT_FOUND, "bucket \"" + made.name() + "\" was deleted while the file was being stored");
         }
     }
 
@@ -171,7 +170,7 @@ final class Writes {
             // Directories do not expire: one that was such a file would be left with data that cannot be read.
             boolean hasEnd = file.isPresent() && Expiry.secondsLeft(file.get(), change.entries.nowSeconds()) > 0;
             if (hasEnd && making != Making.REPLICATED) {
-                throw new NamespaceException(Reason.INVALID, parent + " is a file with a time to live; nothing can be stored below it");
+                throw new NamespaceException(Reason.INVALID, parent + " is a file with a TTL; nothing can be stored below it");
             }
             if (file.isPresent() && !hasEnd) {
                 Entry directory = ImpliedDirectory.unmark(EntryRules.asDirectory(file.get()));

@@ -55,7 +55,7 @@ class NamespaceCrashTest {
     private static long run(Seed seed, long lastWrite, boolean isMade) throws Exception {
         MemoryStore disk = new MemoryStore();
         CrashingStore store = new CrashingStore(disk, lastWrite, isMade);
-        return new Run(seed, seed + ", write " + lastWrite + (isMade ? " made" : " lost"), new Disk() {
+        return new Run(seed, seed + ", write " + lastWrite + (isMade ? " applied" : " lost"), new Disk() {
             @Override
             public EntryStore first() {
                 return store;
@@ -209,9 +209,9 @@ class NamespaceCrashTest {
         private String check(String what, boolean isPossible, Operation operation) throws IOException {
             try {
                 operation.run();
-                assertThat(isPossible).as(name + ": " + what + " was possible").isTrue();
+                assertThat(isPossible).as(name + ": " + what + " succeeded").isTrue();
             } catch (NamespaceException refused) {
-                assertThat(isPossible).as(name + ": " + what + " was refused: " + refused.getMessage()).isFalse();
+                assertThat(isPossible).as(name + ": " + what + " was rejected: " + refused.getMessage()).isFalse();
             }
             return what;
         }
@@ -237,13 +237,13 @@ class NamespaceCrashTest {
                     assertThat(rest).as(what).containsAll(model.toString().lines().toList());
                     assertThat(model.nodes.size()).as(what + " something was deleted").isLessThan(before.nodes.size());
                 }
-                assertThat(followed().toString()).as(what + ", as told by events").isEqualTo(now);
+                assertThat(followed().toString()).as(what + ", as replayed from events").isEqualTo(now);
                 checkData(what, now);
             }
         }
 
         private void awaitAnnouncements() throws Exception {
-            Await.until("contents of renamed directories are announced", Duration.ofSeconds(60),
+            Await.until("events for the contents of renamed directories are published", Duration.ofSeconds(60),
                     () -> process.hasCrashed() && !isRecovering || disk.lastNumber(Journal.MOVES) == 0);
         }
 
@@ -254,7 +254,7 @@ class NamespaceCrashTest {
                 EventNotification change = event.getEventNotification();
                 if (change.hasOldEntry()) {
                     EntryPath old = EntryPath.of(event.getDirectory(), change.getOldEntry().getName());
-                    assertThat(copy.nodes.remove(old)).as(name + ": " + old + " is told to be gone, and was there").isNotNull();
+                    assertThat(copy.nodes.remove(old)).as(name + ": " + old + " existed before its delete event").isNotNull();
                 }
                 if (change.hasNewEntry()) {
                     copy.nodes.put(EntryPath.of(change.getNewParentPath(), change.getNewEntry().getName()), node(change.getNewEntry()));
@@ -281,7 +281,7 @@ class NamespaceCrashTest {
             });
             for (long chunk : told) {
                 boolean isNeeded = tree.matches("(?s).*[\\[ ]" + chunk + "[],].*");
-                assertThat(unneeded.contains(chunk)).as(what + ": chunk " + chunk + " is to be deleted").isNotEqualTo(isNeeded);
+                assertThat(unneeded.contains(chunk)).as(what + ": chunk " + chunk + " is queued for deletion").isNotEqualTo(isNeeded);
             }
         }
 

@@ -79,12 +79,12 @@ class NamespaceTest {
         assertThat(events()).containsExactly("+/f", "+/f", "+/f/g");
 
         names.create(path("/short"), file("short", 0600, expiring(NOW)), WriteOptions.DEFAULT);
-        assertThatThrownBy(() -> create("/short/g", 0600)).hasMessageContaining("/short is a file with a time to live");
+        assertThatThrownBy(() -> create("/short/g", 0600)).hasMessageContaining("/short is a file with a TTL");
         EntryVersion there = new EntryVersion(NOW * 1_000_000_000 + 1, 7);
         names.apply(new PathState(
                 path("/short/g"), Optional.of(file("g", 0600, FuseAttributes.newBuilder())), there, Origin.HERE, List.of(),
                 ByteString.EMPTY, ByteString.EMPTY));
-        assertThat(names.find(path("/short/g"))).as("refusing it would hold up all that comes from the other filer").isPresent();
+        assertThat(names.find(path("/short/g"))).as("rejecting it would block replication from the other filer").isPresent();
     }
 
     /** Its data would be deleted with that of the old one, as both are in the collection of that name. */
@@ -103,7 +103,7 @@ class NamespaceTest {
                 throw new IllegalStateException(failed);
             }
         });
-        Await.until("it waits, or is ready", Await.LONGEST,
+        Await.until("the creator is blocked or has finished", Await.LONGEST,
                 () -> maker.getState() == Thread.State.TIMED_WAITING || !maker.isAlive());
         isDeleted.set(true);
         log.droppedCollections().deleted("one");
@@ -170,7 +170,7 @@ class NamespaceTest {
         names.delete(path("/d"), DeleteOptions.DEFAULT.recursively());
         assertThat(events().subList(before, events().size())).containsExactly("-/d/s/y", "-/d/s/z", "-/d/s", "-/d/x", "-/d");
         assertThat(names.find(path("/d/s/y"))).isEmpty();
-        assertThat(names.delete(path("/d"), DeleteOptions.DEFAULT)).as("what is gone may be deleted again").isEmpty();
+        assertThat(names.delete(path("/d"), DeleteOptions.DEFAULT)).as("delete is idempotent").isEmpty();
     }
 
     @Test
@@ -228,14 +228,14 @@ class NamespaceTest {
         names.create(path("/d/new"), file("new", 0600, expiring(NOW - 59)), WriteOptions.DEFAULT);
         assertThat(list("/d")).containsExactly("new");
         assertThat(names.find(path("/d/old"))).isEmpty();
-        assertThat(store.find(path("/d/old"))).as("it is removed when it is noticed").isEmpty();
+        assertThat(store.find(path("/d/old"))).as("an expired entry is removed on access").isEmpty();
     }
 
     @Test
     void editsWhatIsThereNow() throws Exception {
         create("/f", 0600);
         Written same = names.edit(path("/f"), current -> current.orElseThrow(), WriteOptions.DEFAULT);
-        assertThat(same.event()).as("nothing changed, nobody is told").isEmpty();
+        assertThat(same.event()).as("no change, so no event").isEmpty();
         Written changed = names.edit(path("/f"),
                 current -> current.orElseThrow().toBuilder().putExtended("k", com.google.protobuf.ByteString.copyFromUtf8("v")).build(),
                 WriteOptions.DEFAULT);
@@ -249,8 +249,8 @@ class NamespaceTest {
         create("/parts/1", 0600);
         names.change(List.of(path("/object")), changes -> {
             changes.create(path("/object"), file("object", 0600, FuseAttributes.newBuilder()), WriteOptions.DEFAULT);
-            assertThat(changes.find(path("/object"))).as("seen here").isPresent();
-            assertThat(names.find(path("/object"))).as("not seen by others").isEmpty();
+            assertThat(changes.find(path("/object"))).as("visible in the transaction").isPresent();
+            assertThat(names.find(path("/object"))).as("not visible outside the transaction").isEmpty();
             changes.delete(path("/parts"), DeleteOptions.DEFAULT.recursively().keepingData());
             return true;
         });
@@ -261,7 +261,7 @@ class NamespaceTest {
             changes.delete(path("/object"), DeleteOptions.DEFAULT);
             throw new NamespaceException(Reason.NOT_FOUND, "something else");
         }));
-        assertThat(names.find(path("/object"))).as("nothing of a refused change happened").isPresent();
+        assertThat(names.find(path("/object"))).as("a rejected transaction has no effect").isPresent();
     }
 
     @Test
@@ -328,7 +328,7 @@ class NamespaceTest {
             });
             assertThat(ttlOf(move[1])).as(move[1]).isEqualTo(Integer.parseInt(move[2]));
         }
-        assertThat(data.copies).as("the data lives as long as the name").containsExactly(Ttl.NONE, Ttl.parse("1m"));
+        assertThat(data.copies).as("the data lives as long as the entry").containsExactly(Ttl.NONE, Ttl.parse("1m"));
     }
 
     /** A rule held for uploads only. */
@@ -365,7 +365,7 @@ class NamespaceTest {
         refused(Reason.WRITE_ONCE, () -> names.rename(path("/open/new"), path("/fixed/new"), Origin.HERE));
         names.delete(path("/open/x"), DeleteOptions.DEFAULT);
         names.rename(path("/open/new"), path("/fixed/new"), Origin.HERE);
-        assertThat(names.find(path("/fixed/new"))).as("it was the only name").isPresent();
+        assertThat(names.find(path("/fixed/new"))).as("it was the only remaining link").isPresent();
     }
 
     /** The other name was there before the rule, so it cannot be refused. */
@@ -545,16 +545,16 @@ class NamespaceTest {
                     WriteOptions.DEFAULT).entry();
             int kept = file.getAttributes().getTtlSec();
             assertThat(data.isNone() || kept > 0 && kept <= data.duration().toSeconds())
-                    .as("%s is kept for %d s, and its data for %s", path, kept, data).isTrue();
+                    .as("%s has a TTL of %d s, and its data has %s", path, kept, data).isTrue();
             boolean expires = path.name().equals("new") && !path.isBelow(path("/buckets/kept"));
             assertThat(kept).as("%s", path).isEqualTo(expires ? 180 : 0);
         }
         FileChunk early = FileChunk.newBuilder().setFileId("3,a1637037d6").setSize(1).setModifiedTsNs((NOW - 100) * 1_000_000_000).build();
         Entry slow = names.create(path("/slow"), Entry.newBuilder().addChunks(early).build(), WriteOptions.DEFAULT).entry();
-        assertThat(slow.getAttributes().getTtlSec()).as("its first part is 100 s old").isEqualTo(80);
+        assertThat(slow.getAttributes().getTtlSec()).as("its first chunk is 100 s old").isEqualTo(80);
         Entry copied = names.create(path("/copied"), slow.toBuilder()
                 .setAttributes(FuseAttributes.newBuilder().setCrtime(NOW - 100)).build(), WriteOptions.DEFAULT).entry();
-        assertThat(copied.getAttributes().getTtlSec()).as("it has the times of another cluster").isEqualTo(180);
+        assertThat(copied.getAttributes().getTtlSec()).as("its timestamps come from another cluster").isEqualTo(180);
     }
 
     @Test
@@ -563,7 +563,7 @@ class NamespaceTest {
         List<String> seen = list("/d");
         assertThat(seen).hasSize(3000).isSorted().doesNotHaveDuplicates();
         names.rename(path("/d"), path("/e"), Origin.HERE);
-        Await.until("all files are announced", Duration.ofSeconds(60), () -> events().size() == 3001 + 1 + 3000);
+        Await.until("events for all files are published", Duration.ofSeconds(60), () -> events().size() == 3001 + 1 + 3000);
         assertThat(events().getLast()).isEqualTo("/d/2999>/e/2999");
     }
 

@@ -53,7 +53,7 @@ class PathLocksTest {
         }
         held.require(file.parent());
         try {
-            Await.until("the others wait", Await.LONGEST,
+            Await.until("the other writers are blocked", Await.LONGEST,
                     () -> writers.stream().allMatch(each -> each == writer || each.getState() == Thread.State.TIMED_WAITING));
         } catch (InterruptedException stopped) {
             throw new IllegalStateException(stopped);
@@ -66,7 +66,7 @@ class PathLocksTest {
         try {
             barrier.await(60, TimeUnit.SECONDS);
         } catch (Exception alone) {
-            throw new IllegalStateException("the others wait for a lock", alone);
+            throw new IllegalStateException("the other writers are blocked on a lock", alone);
         }
     }
 }

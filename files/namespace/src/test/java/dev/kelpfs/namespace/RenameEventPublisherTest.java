@@ -36,7 +36,7 @@ class RenameEventPublisherTest {
             if (!isSilent || makesIt) super.apply(changes);
             if (!isSilent) return;
             isSilent = false;
-            throw new IOException("no answer");
+            throw new IOException("no response");
         }
     }
 
@@ -92,8 +92,8 @@ class RenameEventPublisherTest {
     private void renameWithoutAnswer(boolean isMade) {
         store.isSilent = true;
         store.makesIt = isMade;
-        assertThatThrownBy(() -> names.rename(OLD, NEW, Origin.HERE)).hasMessageContaining("no answer");
-        assertThatThrownBy(() -> log.version(OLD_FILE)).hasMessageContaining("has not said whether it renamed");
+        assertThatThrownBy(() -> names.rename(OLD, NEW, Origin.HERE)).hasMessageContaining("no response");
+        assertThatThrownBy(() -> log.version(OLD_FILE)).hasMessageContaining("has not confirmed the outcome of a directory rename");
         background.runAll();
         assertThat(log.moves().isAny()).isFalse();
     }

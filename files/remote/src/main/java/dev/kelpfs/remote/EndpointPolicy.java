@@ -20,8 +20,7 @@ public enum EndpointPolicy {
     /** For command line programs, which run with the permissions of their user. */
     ANY;
 
-    private static final String REMEDY = "to reach it, start weed server with -volume.allowUntrustedRemoteEndpoints,"
-            + " or weed filer with -allowUntrustedRemoteEndpoints";
+    private static final String REMEDY = "to allow it, start weed server with -volume.allowUntrustedRemoteEndpoints, or weed filer with" + " -allowUntrustedRemoteEndpoints";
 
     private static final List<Network> PRIVATE = Stream.of(
             "10.0.0.0/8", "100.64.0.0/10", "127.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "::1/128", "fc00::/7")
@@ -72,7 +71,7 @@ public enum EndpointPolicy {
     public void check(URI endpoint, String remedy) throws IOException {
         String host = endpoint.getHost();
         boolean isHttp = "http".equals(endpoint.getScheme()) || "https".equals(endpoint.getScheme());
-        if (host == null || !isHttp) throw new IOException("an endpoint looks like https://host:port, got " + endpoint);
+        if (host == null || !isHttp) throw new IOException("endpoint must look like https://host:port, got " + endpoint);
         if (this == ANY) return;
         requireExpected(endpoint, host, remedy);
         // From here on the host gets no other address that is refused. What was known before is checked once more.
@@ -83,7 +82,7 @@ public enum EndpointPolicy {
     private static void requireExpected(URI endpoint, String host, String remedy) throws IOException {
         for (InetAddress address : resolve(host)) {
             if (isExpected(address)) continue;
-            throw new IOException("the endpoint " + endpoint + " is in a network where none is expected; " + remedy);
+            throw new IOException("endpoint " + endpoint + " is in a disallowed network; " + remedy);
         }
     }
 
@@ -91,7 +90,7 @@ public enum EndpointPolicy {
         try {
             return InetAddress.getAllByName(host.startsWith("[") ? host.substring(1, host.length() - 1) : host);
         } catch (UnknownHostException unknown) {
-            throw new IOException("the host " + host + " is not known", unknown);
+            throw new IOException("unknown host " + host, unknown);
         }
     }
 

@@ -23,10 +23,9 @@ public final class RemoteStorages {
     public static RemoteStorage open(RemoteConf definition, EndpointPolicy endpoints) throws IOException {
         String type = definition.getType().isEmpty() ? "s3" : definition.getType().toLowerCase(Locale.ROOT);
         if (!TYPES.contains(type)) {
-            throw new IOException("remote storage " + definition.getName() + " has the type " + definition.getType()
-                    + ", which this release does not have; it has s3, the providers that speak its protocol, azure and gcs");
+            throw new IOException("remote storage " + definition.getName() + " has unsupported type " + definition.getType() + "; this release supports s3, S3-compatible providers, azure and gcs");
         }
-        return DriverLibraries.find(StorageProvider.class, provider -> provider.opens(type), "storages of the type " + type)
+        return DriverLibraries.find(StorageProvider.class, provider -> provider.opens(type), "remote storage of type " + type)
                 .open(definition, endpoints);
     }
 

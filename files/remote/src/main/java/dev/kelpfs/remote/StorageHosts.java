@@ -52,7 +52,7 @@ public final class StorageHosts extends InetAddressResolverProvider {
                 List<InetAddress> found = system.lookupByName(host, policy).toList();
                 if (found.stream().allMatch(EndpointPolicy::isExpected)) return found.stream();
                 throw new UnknownHostException(
-                        host + " is a remote storage with a new address, in a network where no storage is expected");
+                        "remote storage host " + host + " now resolves to an address in a disallowed network");
             }
 
             @Override

@@ -38,8 +38,8 @@ class StorageHostsTest {
 
         address = "198.18.0.1";
         assertThatThrownBy(() -> names.lookupByName("storage.example", ANY))
-                .isInstanceOf(UnknownHostException.class).hasMessageContainingAll("storage.example", "no storage is expected");
-        assertThat(names.lookupByName("master.example", ANY)).as("a server of the cluster").hasSize(1);
+                .isInstanceOf(UnknownHostException.class).hasMessageContainingAll("storage.example", "disallowed network");
+        assertThat(names.lookupByName("master.example", ANY)).as("a cluster server").hasSize(1);
         assertThat(names.lookupByAddress(new byte[4])).isEqualTo("found");
     }
 

@@ -187,7 +187,7 @@ abstract class AttributeFileSystem extends FileSystem {
     }
 
     final Filer filer() throws IOException {
-        if (connected == null) throw new IOException("the file system was not initialized");
+        if (connected == null) throw new IOException("file system is not initialized");
         return connected;
     }
 

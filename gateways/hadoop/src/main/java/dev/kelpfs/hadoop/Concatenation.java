@@ -40,10 +40,10 @@ final class Concatenation {
         Set<String> all = new HashSet<>(sources);
         all.add(target);
         if (sources.isEmpty() || all.size() <= sources.size()) {
-            throw new IOException("expected at least one other file to add to " + target + ", and none of them twice, got " + sources);
+            throw new IOException("expected one or more distinct source files other than " + target + ", got " + sources);
         }
         for (String path : sources) {
-            if (!directory(path).equals(directory(target))) throw new IOException(path + " is not in the directory of " + target);
+            if (!directory(path).equals(directory(target))) throw new IOException(path + " is not in the same directory as " + target);
         }
         Concatenation concatenation = new Concatenation(edits, client, target);
         for (String path : all) edits.keepInChunks(path);
@@ -68,7 +68,7 @@ final class Concatenation {
             long end = EntryContent.size(whole);
             for (Part part : parts) {
                 Entry now = closed(FileEdits.find(changes, part.path), part.path);
-                if (!now.equals(part.file)) throw new IOException(part.path + " is being changed; nothing was added to " + target);
+                if (!now.equals(part.file)) throw new IOException(part.path + " was modified concurrently; nothing was appended to " + target);
                 requireOwnData(part.path, now, whole);
                 for (FileChunk chunk : part.chunks) longer.addChunks(chunk.toBuilder().setOffset(chunk.getOffset() + end));
                 end += EntryContent.size(now);
@@ -83,9 +83,9 @@ final class Concatenation {
 
     /** Data that a file takes over must not be deleted by somebody else later. */
     private static void requireOwnData(String path, Entry file, Entry whole) throws IOException {
-        if (!file.getHardLinkId().isEmpty()) throw new IOException(path + " is a hard link, and its data belongs to other names too");
+        if (!file.getHardLinkId().isEmpty()) throw new IOException(path + " is a hard link, so its data is shared with other names");
         if (file.getAttributes().getTtlSec() != whole.getAttributes().getTtlSec()) {
-            throw new IOException(path + " expires at another time than the file to which it would be added");
+            throw new IOException(path + " has a different TTL than the target file");
         }
     }
 

@@ -33,7 +33,7 @@ record ConnectionSettings(ServerAddress filer, String replication, int chunkByte
         int chunkBytes = configuration.getInt("fs.seaweed.buffer.size", 4 << 20);
         if (chunkBytes < MIN_CHUNK_BYTES || chunkBytes > MAX_CHUNK_BYTES) {
             throw new IOException(
-                    "fs.seaweed.buffer.size must be " + MIN_CHUNK_BYTES + " to " + MAX_CHUNK_BYTES + ", got " + chunkBytes);
+                    "fs.seaweed.buffer.size must be between " + MIN_CHUNK_BYTES + " and " + MAX_CHUNK_BYTES + ", got " + chunkBytes);
         }
         DataAccess data;
         try {

@@ -42,7 +42,7 @@ final class FileEdits {
      * @throws FileNotFoundException if there is none
      */
     Entry edit(String path, Edit edit) throws IOException {
-        if (path.equals("/")) throw new IOException("the attributes of / cannot be changed");
+        if (path.equals("/")) throw new IOException("cannot change the attributes of /");
         return client.conditionally().transact(List.of(path), changes -> {
             Entry current = find(changes, path);
             Entry changed = edit.apply(current);
@@ -69,7 +69,7 @@ final class FileEdits {
             if (isUnchanged.get()) return;
             discardNew(changed, current);
         }
-        throw new IOException("cannot change " + path + ": others write to it all the time");
+        throw new IOException("cannot modify " + path + ": too many concurrent writes");
     }
 
     private void discardNew(Entry changed, Entry current) throws IOException {
@@ -103,7 +103,7 @@ final class FileEdits {
         rewrite(path, file -> {
             long size = EntryContent.size(file);
             if (length < 0 || length > size) {
-                throw new IOException(path + " has " + size + " bytes and cannot be cut off at " + length);
+                throw new IOException("cannot truncate " + path + " (" + size + " bytes) to " + length + " bytes");
             }
             Entry.Builder shorter = file.toBuilder().clearChunks().removeExtended(EntryAttributes.WRITER_KEY);
             long start = length;

@@ -173,9 +173,9 @@ final class Filer {
     Entry readable(String path, Entry file) throws IOException {
         Entry there = client.withContent(path, file);
         String link = there.getAttributes().getSymlinkTarget();
-        if (!link.isEmpty()) throw new IOException(path + " is a symbolic link to " + link + ", and links are not followed here");
+        if (!link.isEmpty()) throw new IOException(path + " is a symbolic link to " + link + "; following links is not supported");
         if (EntryContent.isEncryptedByGateway(there)) {
-            throw new IOException(path + " was encrypted by the S3 gateway and can only be read there, for example with s3a://");
+            throw new IOException(path + " is encrypted by the S3 gateway and can only be read through it, for example with s3a://");
         }
         return there;
     }

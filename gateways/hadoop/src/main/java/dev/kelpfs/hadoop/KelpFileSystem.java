@@ -147,7 +147,7 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
 
     private IOException renamedToItself(Path path) throws IOException {
         entry(path);
-        return new FileAlreadyExistsException(path + " cannot be renamed to itself");
+        return new FileAlreadyExistsException("cannot rename " + path + " to itself");
     }
 
     @Override

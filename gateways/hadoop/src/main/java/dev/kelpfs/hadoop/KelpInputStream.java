@@ -125,12 +125,12 @@ final class KelpInputStream extends FSInputStream implements ByteBufferReadable,
         }
         if (length >= BLOCK_BYTES) {
             int count = stream.read(to, offset, length);
-            if (count < 0) throw new EOFException(file + " has ended at byte " + position + " of " + file.length());
+            if (count < 0) throw new EOFException(file + " ended unexpectedly at byte " + position + " of " + file.length());
             aheadPosition += count;
             return count;
         }
         byte[] bytes = stream.readNBytes((int) Math.min(BLOCK_BYTES, file.length() - position));
-        if (bytes.length == 0) throw new EOFException(file + " has ended at byte " + position + " of " + file.length());
+        if (bytes.length == 0) throw new EOFException(file + " ended unexpectedly at byte " + position + " of " + file.length());
         block = new Block(position, bytes);
         aheadPosition += bytes.length;
         return block.read(position, to, offset, length);
@@ -216,9 +216,9 @@ final class KelpInputStream extends FSInputStream implements ByteBufferReadable,
         requireOpen();
         Objects.requireNonNull(allocate, "allocate");
         for (FileRange range : ranges) {
-            if (range.getLength() < 0) throw new IllegalArgumentException("a range must not have a negative length: " + range);
+            if (range.getLength() < 0) throw new IllegalArgumentException("range length must not be negative: " + range);
             if (range.getOffset() < 0 || range.getOffset() + range.getLength() > file.length()) {
-                throw new EOFException(range + " is not within the " + file.length() + " bytes of " + file);
+                throw new EOFException(range + " is out of bounds for " + file + " (" + file.length() + " bytes)");
             }
         }
         statistics.add(VectoredRead.start(file, ranges, allocate, this::requireOpen));

@@ -242,7 +242,7 @@ final class KelpOutputStream extends OutputStream implements Syncable, StreamCap
     }
 
     private void requireOpen() throws IOException {
-        if (closed) throw new IOException(path + ": the stream is closed");
+        if (closed) throw new IOException(path + ": stream is closed");
         if (failure != null) throw again(failure);
     }
 
@@ -264,7 +264,7 @@ final class KelpOutputStream extends OutputStream implements Syncable, StreamCap
         } finally {
             if (!isDone) {
                 // After any other error, too: a later close must not succeed without the bytes.
-                if (failure == null) failure = new IOException("an unexpected error, which was thrown then");
+                if (failure == null) failure = new IOException("unexpected error (thrown by the earlier call)");
                 statistics.addFailure();
             }
         }

@@ -138,7 +138,7 @@ class FileEditsTest {
         assertThat(read(path)).isEqualTo("hello world");
         files.truncate(path, 5);
         assertThat(read(path)).isEqualTo("hello");
-        assertThat(files.getFileStatus(path).getModificationTime()).as("the time of the change").isGreaterThan(1000);
+        assertThat(files.getFileStatus(path).getModificationTime()).as("truncate updates the modification time").isGreaterThan(1000);
 
         Path other = create("other", Entry.newBuilder().setContent(ByteString.copyFromUtf8("hello")));
         try (FSDataOutputStream out = files.append(other)) {
@@ -169,7 +169,7 @@ class FileEditsTest {
         new Random(7).nextBytes(content);
         try (FileSystem cutting = FileSystem.newInstance(small); FSDataOutputStream out = cutting.create(path)) {
             out.write(content);
-            assertThat(files.getFileStatus(path).getLen()).as("a long file is added in parts").isGreaterThan(16_000_000);
+            assertThat(files.getFileStatus(path).getLen()).as("a large file is committed in parts").isGreaterThan(16_000_000);
             out.hflush();
             List<String> flushed = chunks(path);
             out.hsync();

@@ -32,6 +32,6 @@ class FlushedPiecesTest {
             most = Math.max(most, pieces.size());
         }
         assertThat(most).as("pieces, seed %d", seed).isLessThanOrEqualTo(23);
-        assertThat(stored / BLOCK).as("how often a byte is stored, seed %d", seed).isLessThanOrEqualTo(20);
+        assertThat(stored / BLOCK).as("write amplification, seed %d", seed).isLessThanOrEqualTo(20);
     }
 }

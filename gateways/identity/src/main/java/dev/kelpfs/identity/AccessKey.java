@@ -9,7 +9,7 @@ package dev.kelpfs.identity;
 public record AccessKey(String id, String secret) {
     public AccessKey {
         if (id.isEmpty() || secret.isEmpty()) {
-            throw new IllegalArgumentException("an access key has an id and a secret; one of them is empty");
+            throw new IllegalArgumentException("access key id and secret must not be empty");
         }
     }
 

@@ -34,12 +34,12 @@ final class IamRecords {
         String path = details.getPath().isEmpty() ? "/" : details.getPath();
         List<Policy> all = new ArrayList<>(policies.named(stored.getPolicyNamesList()));
         stored.getInlinePoliciesMap().forEach((name, document) -> all.add(Policy.storedOfIdentity(document, problem -> problems.accept(
-                "the policy " + name + " of role " + stored.getName() + " is not understood: " + problem)).named(name)));
+                "cannot parse policy " + name + " of role " + stored.getName() + ": " + problem)).named(name)));
         return new Role(
                 stored.getName(), "arn:aws:iam::" + account.id() + ":role" + path + AccountName.of(stored.getName()).name(),
                 details.getId(), account, all,
                 Policy.storedOfRole(stored.getTrustPolicy(), problem -> problems.accept(
-                        "the trust policy of role " + stored.getName() + " is not understood: " + problem)),
+                        "cannot parse the trust policy of role " + stored.getName() + ": " + problem)),
                 stored.getMaxSessionSeconds(), tags(details.getTagsList()), stored.getTrustedIdsMap());
     }
 

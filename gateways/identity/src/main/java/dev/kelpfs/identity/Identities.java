@@ -72,12 +72,11 @@ public final class Identities {
         try {
             JsonFormat.parser().ignoringUnknownFields().merge(json, file);
         } catch (InvalidProtocolBufferException wrong) {
-            throw new IllegalArgumentException("these are no identities in JSON: " + wrong.getMessage(), wrong);
+            throw new IllegalArgumentException("invalid identities JSON: " + wrong.getMessage(), wrong);
         }
         file.getPoliciesList().forEach(policy -> Policy.ofIdentity(policy.getContent()));
         if (file.getServiceAccountsList().stream().anyMatch(account -> account.getExpiration() != 0)) {
-            throw new IllegalArgumentException("a service account with an expiration is only possible in the filer; use weed shell,"
-                    + " s3.serviceaccount.create");
+            throw new IllegalArgumentException("service accounts with an expiration must be stored in the filer;" + " use s3.serviceaccount.create in weed shell");
         }
         return of(StoredIam.of(file.build()), environment, Instant.EPOCH, problem -> {
             throw new IllegalArgumentException(problem);
@@ -110,8 +109,7 @@ public final class Identities {
             String number = isCommon ? IamRecords.account(each, each.getName(), false).id() : "";
             // Else whoever may make users of any name would make members of every account.
             if (separate.containsKey(number)) {
-                problems.accept("the user " + each.getName() + " has the number of the account " + number
-                        + ", which has users of its own, so it may do nothing; give it another name or account");
+                problems.accept("user " + each.getName() + " is disabled because it uses the number of separate account " + number + "; give it a different name or account");
                 continue;
             }
             List<Policy> attached = new ArrayList<>(policies.of(each));
@@ -146,8 +144,7 @@ public final class Identities {
     private static void add(Map<String, KeyHolder> byKey, AccessKey key, Identity identity, Consumer<String> problems) {
         KeyHolder other = byKey.putIfAbsent(key.id(), new KeyHolder(key, identity));
         if (other == null) return;
-        problems.accept("access key " + key.id() + " belongs to both " + other.identity.name() + " and " + identity.name()
-                + "; give one of them another key");
+        problems.accept("access key " + key.id() + " belongs to both " + other.identity.name() + " and " + identity.name() + "; give one of them a different key");
     }
 
     private static List<AccessKey> keys(List<Credential> credentials, UnaryOperator<String> environment) {

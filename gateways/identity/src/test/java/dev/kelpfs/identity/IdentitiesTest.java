@@ -24,10 +24,10 @@ class IdentitiesTest {
         Identities all = Identities.parse(USERS, name -> "");
         assertThat(all.isWholeAccount(holder(all, "DORA"))).isTrue();
         assertThat(all.isWholeAccount(holder(all, "EMIL"))).isTrue();
-        assertThat(all.isWholeAccount(holder(all, "READER"))).as("a service account that may only read").isFalse();
+        assertThat(all.isWholeAccount(holder(all, "READER"))).as("a read-only service account").isFalse();
 
         Identities readAgain = Identities.parse(USERS, name -> "");
-        assertThat(readAgain.isWholeAccount(holder(all, "DORA"))).as("in a request that began before").isTrue();
+        assertThat(readAgain.isWholeAccount(holder(all, "DORA"))).as("an identity from a request that started before the reload").isTrue();
     }
 
     @Test

@@ -73,9 +73,9 @@ final class AttributeCalls {
         mount.renames().readLock().lock();
         try {
             String path = mount.nodes().path(node).orElseThrow(() -> new ErrnoException(Errno.ENOENT, "the file was deleted"));
-            Entry entry = mount.remote().find(path).orElseThrow(() -> new ErrnoException(Errno.ENOENT, path + " was deleted by others"));
+            Entry entry = mount.remote().find(path).orElseThrow(() -> new ErrnoException(Errno.ENOENT, path + " was deleted by another client"));
             boolean isSame = node == mount.nodes().root() || mount.attributes().of(entry).inode() == node.attributes().inode();
-            if (!isSame) throw new ErrnoException(Errno.ESTALE, path + " was replaced by others");
+            if (!isSame) throw new ErrnoException(Errno.ESTALE, path + " was replaced by another client");
             return entry;
         } finally {
             mount.renames().readLock().unlock();
@@ -166,7 +166,7 @@ final class AttributeCalls {
 
     /** Access control lists would have no effect, and the kernel asks for them often. */
     private static void requireSupported(String name) throws ErrnoException {
-        if (name.startsWith("system.")) throw new ErrnoException(Errno.EOPNOTSUPP, name + " would have no effect");
+        if (name.startsWith("system.")) throw new ErrnoException(Errno.EOPNOTSUPP, name + " is not supported");
     }
 
     void getExtended(FuseRequest request, FuseResponse response) throws IOException {

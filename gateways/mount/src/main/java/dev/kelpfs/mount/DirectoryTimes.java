@@ -71,7 +71,7 @@ final class DirectoryTimes {
                     .setModifiedNs(time).setChangedNs(time));
             mount.freshness().changedHere(directory);
         } catch (IOException failed) {
-            LOG.debug("a directory keeps its old time: {}", failed.getMessage());
+            LOG.debug("failed to update a directory's timestamp: {}", failed.getMessage());
         } finally {
             mount.renames().readLock().unlock();
         }

@@ -110,12 +110,12 @@ final class FileCalls {
         mount.renames().readLock().lock();
         try {
             String path = mount.nodes().path(node).orElseThrow(() -> new ErrnoException(Errno.ENOENT, "the file was deleted"));
-            Entry entry = mount.remote().find(path).orElseThrow(() -> new ErrnoException(Errno.ENOENT, path + " was deleted by others"));
+            Entry entry = mount.remote().find(path).orElseThrow(() -> new ErrnoException(Errno.ENOENT, path + " was deleted by another client"));
             if (mount.attributes().of(entry).inode() != node.attributes().inode()) {
-                throw new ErrnoException(Errno.ESTALE, path + " was replaced by others");
+                throw new ErrnoException(Errno.ESTALE, path + " was replaced by another client");
             }
             if (EntryContent.isEncryptedByGateway(entry)) {
-                throw new ErrnoException(Errno.EACCES, path + " was encrypted by an S3 gateway, which alone can read it");
+                throw new ErrnoException(Errno.EACCES, path + " was encrypted by an S3 gateway and can only be read through S3");
             }
             return (flags & OpenFlags.TRUNCATE) != 0 ? entry : mount.remote().withContent(path, entry);
         } finally {
@@ -165,7 +165,7 @@ final class FileCalls {
 
     /** Makes a file long enough. Space itself is not reserved, because chunks are written anew. */
     void allocate(FuseRequest request) throws IOException {
-        if (request.intAt(24) != 0) throw new ErrnoException(Errno.EOPNOTSUPP, "holes cannot be punched");
+        if (request.intAt(24) != 0) throw new ErrnoException(Errno.EOPNOTSUPP, "hole punching is not supported");
         long end = request.longAt(8) + request.longAt(16);
         OpenInode file = file(request);
         if (end > mount.nodes().get(request.node()).attributes().size()) file.resize(end, false);

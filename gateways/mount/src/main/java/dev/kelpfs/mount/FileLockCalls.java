@@ -97,7 +97,7 @@ final class FileLockCalls {
             if (!isGivenUp) throw (IOException) ended;
             // It may have been granted meanwhile.
             ask(PosixLockOp.UNLOCK, key, range);
-            throw new ErrnoException(Errno.EINTR, "the program waits no longer for its lock");
+            throw new ErrnoException(Errno.EINTR, "interrupted while waiting for a lock");
         }
         held.add(node.id(), key, range);
         Optional<OpenInode> open = files.find(node);
@@ -110,7 +110,7 @@ final class FileLockCalls {
             PosixLockResponse answer = ask(PosixLockOp.TRY_LOCK, key, range);
             if (answer.getGranted()) return;
             // Neither granted nor refused: the filer has just started, and waits for the locks of before.
-            if (answer.getHasConflict() && !waits) throw new ErrnoException(Errno.EAGAIN, "somebody else has the lock");
+            if (answer.getHasConflict() && !waits) throw new ErrnoException(Errno.EAGAIN, "the lock is held by another owner");
             mount.ticker().sleep(Duration.ofMillis(pause));
         }
     }
@@ -161,7 +161,7 @@ final class FileLockCalls {
                 mount.remote().lock(PosixLockRequest.newBuilder()
                         .setOp(PosixLockOp.KEEP_ALIVE).setKey(file.getKey()).addAllLocks(file.getValue()).build());
             } catch (IOException silent) {
-                LOG.warn("locks of {} could not be renewed: {}", file.getKey(), silent.getMessage());
+                LOG.warn("failed to renew the locks on {}: {}", file.getKey(), silent.getMessage());
             }
         }
     }

@@ -60,7 +60,7 @@ record FileSystemCalls(
             case Operation.SETLKW -> locks.set(request, true, kernel.get());
             case Operation.DESTROY -> { }
             // The kernel does without, and does not ask again.
-            default -> throw new ErrnoException(Errno.ENOSYS, "operation " + request.operation() + " is not known");
+            default -> throw new ErrnoException(Errno.ENOSYS, "unsupported operation " + request.operation());
         }
     }
 
@@ -78,6 +78,6 @@ record FileSystemCalls(
     }
 
     private String path(FuseRequest request) {
-        return nodes.path(nodes.get(request.node())).orElse("a file without a name");
+        return nodes.path(nodes.get(request.node())).orElse("an unlinked file");
     }
 }

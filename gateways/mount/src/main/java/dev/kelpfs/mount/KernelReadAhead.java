@@ -34,7 +34,7 @@ final class KernelReadAhead {
                 setting.write(ByteBuffer.wrap(KIBIBYTES), 0);
             }
         } catch (IOException | RuntimeException notAllowed) {
-            LOG.debug("the kernel reads in small pieces: {}", notAllowed.getMessage());
+            LOG.debug("cannot increase kernel read-ahead: {}", notAllowed.getMessage());
         }
     }
 

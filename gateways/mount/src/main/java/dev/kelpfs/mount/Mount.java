@@ -71,7 +71,7 @@ public final class Mount implements AutoCloseable {
         this.changes = changes;
         this.threads = threads;
         this.log = mount.log();
-        this.storing = new PeriodicTask("storing what programs have changed", Thread.ofVirtual().name("mount-times").factory(),
+        this.storing = new PeriodicTask("flushing pending changes", Thread.ofVirtual().name("mount-times").factory(),
                 mount.ticker(), STORE_PERIOD, () -> storeChanged(mount, unstored)).startAtOnce();
     }
 
@@ -126,13 +126,13 @@ public final class Mount implements AutoCloseable {
                 return directory(filer, options, clock);
             } catch (FilerException away) {
                 if (away.reason() != FilerException.Reason.UNREACHABLE) throw away;
-                LOG.warn("{} is served again when the filer answers: {}", options.directory(), away.getMessage());
+                LOG.warn("{} will resume when the filer is reachable: {}", options.directory(), away.getMessage());
             }
             try {
                 ticker.sleep(STORE_PERIOD);
             } catch (InterruptedException stopping) {
                 Thread.currentThread().interrupt();
-                throw new InterruptedIOException("stopped before the filer answered");
+                throw new InterruptedIOException("interrupted while waiting for the filer");
             }
         }
     }
@@ -147,7 +147,7 @@ public final class Mount implements AutoCloseable {
                         FuseAttributes.newBuilder().setFileMode(FileModes.toEntry(FileModes.DIRECTORY | options.rootMode()))
                                 .setMtime(now).setCrtime(now)))
                 .build());
-        return filer.find(options.path()).orElseThrow(() -> new IOException(options.path() + " was deleted at once by others"));
+        return filer.find(options.path()).orElseThrow(() -> new IOException(options.path() + " was deleted by another client right after it was created"));
     }
 
     private void storeChanged(MountContext mount, UnstoredChanges unstored) {
@@ -163,7 +163,7 @@ public final class Mount implements AutoCloseable {
             mount.log().add(mount.nodes().takeUnrecorded());
             files.record();
         } catch (IOException | RuntimeException failed) {
-            LOG.warn("if this process is killed, open files are lost for their programs: {}", failed.getMessage());
+            LOG.warn("cannot record open files; they will become stale if this process is killed: {}", failed.getMessage());
         }
     }
 
@@ -172,7 +172,7 @@ public final class Mount implements AutoCloseable {
         try {
             return unstored.storeAll(mount);
         } catch (IOException failed) {
-            LOG.error("what an earlier mount has left could not be read", failed);
+            LOG.error("cannot read the uncommitted changes of a previous mount", failed);
             return false;
         }
     }

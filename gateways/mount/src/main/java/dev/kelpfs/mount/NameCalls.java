@@ -167,7 +167,7 @@ final class NameCalls {
     void readSymlink(FuseRequest request, FuseResponse response) throws IOException {
         Inode node = mount.nodes().get(request.node());
         Entry entry = unmoved(() -> mount.remote().find(path(node)))
-                .orElseThrow(() -> new ErrnoException(Errno.ENOENT, "deleted by others"));
+                .orElseThrow(() -> new ErrnoException(Errno.ENOENT, "deleted by another client"));
         response.put(entry.getAttributes().getSymlinkTargetBytes().toByteArray());
     }
 
@@ -224,7 +224,7 @@ final class NameCalls {
 
     /** @param names where the two names begin in the request */
     void rename(FuseRequest request, int flags, int names) throws IOException {
-        if ((flags & ~(NO_REPLACE | EXCHANGE)) != 0) throw new ErrnoException(Errno.EINVAL, "rename with flags " + flags);
+        if ((flags & ~(NO_REPLACE | EXCHANGE)) != 0) throw new ErrnoException(Errno.EINVAL, "unsupported rename flags " + flags);
         Inode from = mount.nodes().get(request.node());
         Inode to = mount.nodes().get(request.longAt(0));
         String name = request.textAt(names);
@@ -269,7 +269,7 @@ final class NameCalls {
     private void exchange(Inode from, String name, Inode to, String newName) throws IOException {
         boolean areFiles = mount.nodes().find(from, name).filter(node -> !node.attributes().isDirectory()).isPresent()
                 && mount.nodes().find(to, newName).filter(node -> !node.attributes().isDirectory()).isPresent();
-        if (!areFiles) throw new ErrnoException(Errno.EINVAL, "only files can change places");
+        if (!areFiles) throw new ErrnoException(Errno.EINVAL, "only files can be exchanged");
         mount.remote().exchange(child(from, name), child(to, newName), mount.now());
         mount.nodes().exchange(from, name, to, newName);
         mount.nodes().find(from, name).ifPresent(this::moved);

@@ -53,7 +53,7 @@ final class Resumption {
             files.adopt(node, entry.get());
             return true;
         } catch (IOException failed) {
-            LOG.warn("a file that programs have open is lost for them: {}", failed.getMessage());
+            LOG.warn("cannot restore an open file; it is now stale: {}", failed.getMessage());
             return false;
         }
     }

@@ -20,7 +20,7 @@ record CurrentKeys(StoredIdentities identities) implements KeyHolders {
                 default -> S3Error.INVALID_ACCESS_KEY_ID.failure().with("AWSAccessKeyId", accessKeyId);
             };
         } catch (UncheckedIOException unreachable) {
-            throw S3Error.SERVICE_UNAVAILABLE.failure("the filer with the access keys cannot be reached; try again");
+            throw S3Error.SERVICE_UNAVAILABLE.failure("the filer that stores the access keys is unreachable; try again");
         }
     }
 

@@ -73,7 +73,7 @@ record IamCalls(IamApi api, TopicCalls topics, Authenticator authenticator, Auth
             if (parameters.getOrDefault("Version", "").equals(VERSION_OF_STS)) service = Service.STS;
             ServiceSender sender = authenticator.authenticate(request, query, body, isOpen);
             service = sender.service().isEmpty() ? service : Service.of(sender.service()).orElseThrow(
-                    () -> IamError.NOT_IMPLEMENTED.failure("there is no service " + sender.service() + " here, only s3, iam, sts and sns"));
+                    () -> IamError.NOT_IMPLEMENTED.failure("service " + sender.service() + " is not supported; expected s3, iam, sts or sns"));
             Optional<Identity> signer = sender.identity();
             String action = parameters.getOrDefault("Action", "");
             exchange.call(service.code() + ":" + action, signer);
@@ -109,7 +109,7 @@ record IamCalls(IamApi api, TopicCalls topics, Authenticator authenticator, Auth
         int most = announced < 0 || announced > MOST_BYTES ? MOST_BYTES : (int) announced;
         byte[] body = new BodyInputStream(request.body()).readNBytes(most + 1);
         if (body.length <= MOST_BYTES) return body;
-        throw IamError.VALIDATION_ERROR.failure("a call has at most " + MOST_BYTES + " bytes");
+        throw IamError.VALIDATION_ERROR.failure("the request body exceeds " + MOST_BYTES + " bytes");
     }
 
     private List<String> values(Request request, String key) {

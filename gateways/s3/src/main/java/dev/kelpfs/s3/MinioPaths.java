@@ -28,7 +28,6 @@ record MinioPaths(ObjectTree objects, BucketHosts hosts, BlockingHandler readine
                 && objects.findBucket(BUCKET).isEmpty();
         if (!isMeant) return gateway.handle(request);
         if (path.startsWith(HEALTH)) return path.equals(HEALTH + "live") ? Response.of(200) : readiness.handle(request);
-        throw S3Error.NOT_IMPLEMENTED.failure("MinIO's administration is not here, which mc admin and mc quota use; for users and policies"
-                + " there is aws iam, for all else weed shell and the console");
+        throw S3Error.NOT_IMPLEMENTED.failure("the MinIO admin API (mc admin, mc quota) is not supported;" + " use aws iam for users and policies, and weed shell or the console for everything else");
     }
 }

@@ -83,10 +83,10 @@ record S3Errors(RequestIds ids, BucketHosts hosts) implements ErrorResponses {
                 default -> refused.status() < 500 ? S3Error.INVALID_REQUEST.failure(refused.reason()) : S3Error.INTERNAL_ERROR.failure();
             };
             case KelpException full when full.reason() == KelpException.Reason.NO_ROOM -> S3Error.SERVICE_UNAVAILABLE.failure(
-                    "The cluster has no room for this: " + full.explanation());
+                    "The cluster is out of space: " + full.explanation());
             case ConflictingStateException state -> S3Error.INVALID_REQUEST.failure(String.valueOf(state.getMessage()));
             case KelpException lost when !mayPass(lost) ->
-                S3Error.INTERNAL_ERROR.failure("The data cannot be read or stored; the log of the gateway says why.");
+                S3Error.INTERNAL_ERROR.failure("The data cannot be read or stored; see the gateway log for details.");
             // No filer, volume server or master could do it; clients try again after a 503.
             case KelpException unreachable -> S3Error.SERVICE_UNAVAILABLE.failure();
             case FilerException unreachable -> S3Error.SERVICE_UNAVAILABLE.failure();

@@ -87,7 +87,7 @@ final class S3Gateway implements BlockingHandler {
         this.handlers = Map.copyOf(handlers);
         for (S3Operation operation : S3Operation.values()) {
             boolean isMissing = operation.isRequest() && !handlers.containsKey(operation);
-            if (isMissing) throw new IllegalArgumentException("there is no handler for " + operation);
+            if (isMissing) throw new IllegalArgumentException("no handler for " + operation);
         }
     }
 

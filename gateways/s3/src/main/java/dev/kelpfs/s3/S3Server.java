@@ -251,7 +251,7 @@ public final class S3Server implements AutoCloseable {
             files.find(files.buckets());
             return Response.of(200);
         } catch (IOException unreachable) {
-            throw new HttpException(503, "the filer does not answer");
+            throw new HttpException(503, "the filer is not responding");
         }
     }
 

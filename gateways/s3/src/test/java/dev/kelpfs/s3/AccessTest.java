@@ -198,7 +198,7 @@ class AccessTest {
         RequestBody body = RequestBody.fromString("x");
         assertThat(statusOf(() -> ben.putObject(plain, body))).isEqualTo(200);
         assertThat(statusOf(() -> ben.putObject(plain.toBuilder().acl(ObjectCannedACL.BUCKET_OWNER_FULL_CONTROL).build(), body)))
-                .as("lets in nobody new").isEqualTo(200);
+                .as("grants no additional access").isEqualTo(200);
         List<Runnable> more = List.of(() -> ben.putObject(plain.toBuilder().acl(ObjectCannedACL.PUBLIC_READ).build(), body),
                 () -> ben.putObject(plain.toBuilder().grantRead("id=\"carl\"").build(), body),
                 () -> ben.putObject(plain.toBuilder().tagging("a=1").build(), body),
@@ -272,7 +272,7 @@ class AccessTest {
                 .isEqualTo("x");
         anna.createBucket(request -> request.bucket("storage"));
         assertThat(send("GET", passedOn, "", "X-Forwarded-Host", "files.example.org", "X-Forwarded-Prefix", "/storage").statusCode())
-                .as("the URL may be for an object in the bucket storage").isEqualTo(403);
+                .as("the URL could refer to an object in the bucket named storage").isEqualTo(403);
         anna.deleteBucket(request -> request.bucket("storage"));
         assertThat(send("GET", passedOn, "", "X-Forwarded-Host", "files.example.org").statusCode()).isEqualTo(403);
         assertThat(send("GET", passedOn, "", "X-Forwarded-Host", "files.example.org", "X-Forwarded-Prefix", "/other").statusCode())
@@ -300,7 +300,7 @@ class AccessTest {
         assertThat(send("GET", "/lists/shut", "").statusCode()).isEqualTo(403);
         HttpResponse<String> refused = send("GET", "/lists", "");
         assertThat(refused.statusCode()).isEqualTo(403);
-        assertThat(refused.headers().firstValue("x-amz-bucket-region")).as("clients ask for it without a key").contains("us-east-1");
+        assertThat(refused.headers().firstValue("x-amz-bucket-region")).as("clients probe the region anonymously").contains("us-east-1");
         anna.putBucketAcl(request -> request.bucket("lists").acl(BucketCannedACL.PUBLIC_READ));
         assertThat(send("GET", "/lists", "").statusCode()).isEqualTo(200);
         assertThat(send("PUT", "/lists/new", "n").statusCode()).isEqualTo(403);

@@ -144,7 +144,7 @@ class AccountTest {
             String policy = own.createPolicy(request -> request.policyName("p").policyDocument(EVERYTHING)).policy().arn();
             assertThat(outcome(() -> other.getPolicy(request -> request.policyArn(policy)))).isEqualTo("ValidationError");
             assertThat(outcome(() -> common.getPolicy(request -> request.policyArn("arn:aws:iam::000000000000:policy/" + FIRST + ":p"))))
-                    .as("its file among those of all accounts").isEqualTo("ValidationError");
+                    .as("the policy's file name in the shared store").isEqualTo("ValidationError");
             assertThatThrownBy(() -> other.simulatePrincipalPolicy(request -> request
                     .policySourceArn("arn:aws:iam::" + FIRST + ":user/anna").actionNames("s3:GetObject")))
                     .isInstanceOf(NoSuchEntityException.class);
@@ -192,7 +192,7 @@ class AccountTest {
             try (S3Client client = s3(ben); S3Client others = s3(second)) {
                 Supplier<String> list = () -> outcome(() -> client.listObjectsV2(request -> request.bucket("firsts")));
                 assertThat(List.of(list.get(), outcome(() -> others.listObjectsV2(request -> request.bucket("common")))))
-                        .as("a policy for everything is about the own account").containsOnly("AccessDenied");
+                        .as("an allow-all policy applies only to the caller's account").containsOnly("AccessDenied");
                 assertThat(others.listBuckets().buckets()).extracting(Bucket::name).doesNotContain("firsts", "common");
                 assertThat(root.listBuckets().buckets()).extracting(Bucket::name).contains("firsts").doesNotContain("common");
 
@@ -203,7 +203,7 @@ class AccountTest {
                 users.deleteUserPolicy(request -> request.userName("ben").policyName("all"));
                 eventually(list, "AccessDenied");
                 assertThat(outcome(() -> operators.listObjectsV2(request -> request.bucket("firsts"))))
-                        .as("the operator of the cluster").isEqualTo("OK");
+                        .as("cluster operator").isEqualTo("OK");
             }
         }
     }
@@ -239,9 +239,9 @@ class AccountTest {
     void aTopicIsMadeOnceAndKeepsItsPolicy() throws Exception {
         TopicCalls topics = new TopicCalls(new Topics(cluster.files(), () -> Identities.NONE, InstantSource.system()));
         assertThat(makeTopic(topics, "")).contains("arn:aws:sns:us-east-1:000000000000:photos");
-        assertThat(makeTopic(topics, "")).as("the same one").contains(":photos");
+        assertThat(makeTopic(topics, "")).as("same topic").contains(":photos");
         assertThatThrownBy(() -> makeTopic(topics, EVERYTHING.replace("\"Action\"", "\"Principal\": \"*\", \"Action\"")))
-                .hasMessageContaining("exists with another policy");
+                .hasMessageContaining("already exists with a different policy");
     }
 
     private static String makeTopic(TopicCalls topics, String policy) throws IOException {
@@ -261,9 +261,9 @@ class AccountTest {
             Caller ofFirst = caller(all, first);
             assertThat(access.allows(ofFirst, Use.READ, EntryPath.parse("/buckets/files-first/a"))).isTrue();
             assertThat(access.allows(ofFirst, Use.READ, EntryPath.parse("/buckets/files-second/a"))).isFalse();
-            assertThat(access.allows(ofFirst, Use.READ, EntryPath.parse("/home/a"))).as("beside the buckets").isFalse();
+            assertThat(access.allows(ofFirst, Use.READ, EntryPath.parse("/home/a"))).as("outside the buckets directory").isFalse();
             assertThat(access.allows(caller(all, carl), Use.READ, EntryPath.parse("/buckets/files-first/a")))
-                    .as("a user of the common account with a policy for everything").isFalse();
+                    .as("default-account user with an allow-all policy").isFalse();
         }
     }
 
@@ -272,13 +272,13 @@ class AccountTest {
     void anAccountCannotTakeTheRoomOfOthers() throws Exception {
         IamAccount account = IamAccount.separate("333333333333");
         account.requireRoom("user", IamAccount.MOST_RECORDS - 1);
-        assertThatThrownBy(() -> account.requireRoom("user", IamAccount.MOST_RECORDS)).hasMessageContaining("at most 5000 records");
+        assertThatThrownBy(() -> account.requireRoom("user", IamAccount.MOST_RECORDS)).hasMessageContaining("at most 5000 user records");
         IamAccount.COMMON.requireRoom("user", IamAccount.MOST_RECORDS);
         IamFiles files = new IamFiles(cluster.files(), InstantSource.system(), account);
         assertThatThrownBy(() -> files.change(transaction -> {
             InlinePolicies.OF_USERS.put(transaction, "anna", Map.of("long", "{\"a\": \"" + "x".repeat(1 << 20) + "\"}"));
             return transaction;
-        })).hasMessageContaining("inline policies of the account");
+        })).hasMessageContaining("the account's inline policies exceed");
     }
 
     /** Who deletes or copies the directory of all buckets needs no right in any of them. */

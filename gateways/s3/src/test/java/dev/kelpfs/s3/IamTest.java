@@ -210,11 +210,11 @@ class IamTest {
                 .policyDocument(policy("Allow", "sts:AssumeRole", "arn:aws:iam::000000000000:role/*")));
         assertThat(List.of(assume(dora, "doras"), assume(emil, "doras"))).containsExactly("OK", "AccessDenied");
         assertThat(List.of(assume(dora, "everybodys"), assume(emil, "everybodys")))
-                .as("a role that trusts the account leaves it to the policies of the user").containsExactly("AccessDenied", "OK");
+                .as("a role that trusts the account defers to the user's policies").containsExactly("AccessDenied", "OK");
 
         iam.deleteAccessKey(request -> request.userName("dora").accessKeyId(dora.accessKeyId()));
         iam.deleteUser(request -> request.userName("dora"));
-        assertThat(assume(newUser("dora"), "doras")).as("another user who got the name").isEqualTo("AccessDenied");
+        assertThat(assume(newUser("dora"), "doras")).as("new user with the same name").isEqualTo("AccessDenied");
     }
 
     private static String assume(AwsCredentials who, String role) {
@@ -272,7 +272,7 @@ class IamTest {
         try (StsClient sts = sts(cluster.url(), nils); S3Client client = s3(cluster.url(), session(sts.assumeRole(request -> request
                 .roleArn("arn:aws:iam::000000000000:role/reader").roleSessionName("nils")).credentials()))) {
             assertThatThrownBy(() -> client.deleteObject(request -> request.bucket("shared").key("a/1")))
-                    .hasMessageContaining("with an explicit deny in a policy of the session").hasMessageNotContaining("hidden");
+                    .hasMessageContaining("with an explicit deny in one of the session's policies").hasMessageNotContaining("hidden");
         }
     }
 
@@ -323,9 +323,9 @@ class IamTest {
         assertThat(results.get(1).matchedStatements().getFirst().sourcePolicyId()).endsWith("own, statement 2 (NoDeletes)");
         try (S3Client client = s3(cluster.url(), iris)) {
             assertThatThrownBy(() -> client.deleteObject(request -> request.bucket("shared").key("a/1"))).hasMessageContaining(
-                    "on resource: \"arn:aws:s3:::shared/a/1\" with an explicit deny: statement 2 (NoDeletes) of the policy");
+                    "on resource: \"arn:aws:s3:::shared/a/1\" with an explicit deny: statement 2" + " (NoDeletes) of policy");
             assertThatThrownBy(() -> client.listObjectsV2(request -> request.bucket("shared")))
-                    .hasMessageContaining("because no policy of the caller or of the bucket allows it");
+                    .hasMessageContaining("because no identity-based policy or bucket policy allows it");
         }
         assertThat(iam.simulatePrincipalPolicy(request -> request.policySourceArn("arn:aws:iam::000000000000:user/admin")
                 .actionNames("s3:GetObject")).evaluationResults().getFirst().evalDecisionAsString()).isEqualTo("allowed");
@@ -463,7 +463,7 @@ class IamTest {
         assertThatThrownBy(() -> iam.getUserPolicy(request -> request.userName("hugo").policyName("none")))
                 .isInstanceOf(NoSuchEntityException.class);
         assertThatThrownBy(() -> iam.putUserPolicy(request -> request.userName("hugo").policyName("bad").policyDocument("{\"a\": 1}")))
-                .isInstanceOf(MalformedPolicyDocumentException.class).hasMessageContaining("a policy has no a here");
+                .isInstanceOf(MalformedPolicyDocumentException.class).hasMessageContaining("unexpected policy element a");
         iam.createAccessKey(request -> request.userName("hugo"));
         assertThatThrownBy(() -> iam.createAccessKey(request -> request.userName("hugo"))).isInstanceOf(LimitExceededException.class);
         assertThat(outcome(() -> iam.listMFADevices())).isEqualTo("OK");

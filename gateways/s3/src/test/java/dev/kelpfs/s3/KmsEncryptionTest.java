@@ -126,7 +126,7 @@ class KmsEncryptionTest {
                     .isEqualTo(Arrays.copyOfRange(CONTENT, 8_388_600, 8_388_701));
         }
         assertThat(service.calls()).isEqualTo(before + 1);
-        assertThat(codeOf(() -> get(plain, "safe", "bill"))).as("without the service").isEqualTo("KMS.NotFoundException");
+        assertThat(codeOf(() -> get(plain, "safe", "bill"))).as("without a KMS").isEqualTo("KMS.NotFoundException");
 
         other.copyObject(request -> request.sourceBucket("safe").sourceKey("bill").destinationBucket("safe").destinationKey("copy")
                 .serverSideEncryption(ServerSideEncryption.AWS_KMS).ssekmsKeyId("arn:aws:kms:us-east-1:000000000000:key/letters"));
@@ -135,7 +135,7 @@ class KmsEncryptionTest {
         assertThat(get(other, "safe", "empty")).isEmpty();
         service.endTokens();
         put(keyed, "safe", "later", "letters", new byte[] {1});
-        assertThat(get(other, "safe", "later")).as("after new logins").containsExactly(1);
+        assertThat(get(other, "safe", "later")).as("after reauthenticating").containsExactly(1);
     }
 
     @Test
@@ -171,7 +171,7 @@ class KmsEncryptionTest {
                 assertThat(refused.awsErrorDetails().errorMessage()).contains("Vault is sealed");
                 assertThat(refused.awsErrorDetails().sdkHttpResponse().firstMatchingHeader("Retry-After")).isPresent();
             });
-            assertThat(get(keyed, "safe", "sealed")).as("with a key in memory").isEqualTo(content);
+            assertThat(get(keyed, "safe", "sealed")).as("with a cached key").isEqualTo(content);
             assertThat(other.headObject(request -> request.bucket("safe").key("sealed")).ssekmsKeyId()).isEqualTo("invoices");
             assertThat(statusOf(() -> get(other, "safe", "sealed"))).isEqualTo(503);
             assertThat(statusOf(() -> keyed.copyObject(request -> request.sourceBucket("safe").sourceKey("sealed").destinationBucket("safe")
@@ -179,8 +179,8 @@ class KmsEncryptionTest {
         } finally {
             service.seal(1);
         }
-        assertThat(get(other, "safe", "sealed")).as("the client tries again by itself").isEqualTo(content);
-        assertThat(get(other, "safe", "target")).as("not replaced").containsExactly(4);
+        assertThat(get(other, "safe", "sealed")).as("the client retries automatically").isEqualTo(content);
+        assertThat(get(other, "safe", "target")).as("not overwritten").containsExactly(4);
         service.seal(1);
         put(other, "safe", "new", "invoices", content);
         assertThat(get(keyed, "safe", "new")).isEqualTo(content);
@@ -217,7 +217,7 @@ class KmsEncryptionTest {
         assertThat(cluster.files().find(EntryPath.parse("/buckets/orphans/new"))).isEmpty();
         assertThat(codeOf(() -> get(other, "orphans", "old"))).isEqualTo("KMS.NotFoundException");
         service.rotate("doomed");
-        assertThat(codeOf(() -> get(other, "orphans", "old"))).as("another key of this name").isEqualTo("AccessDenied");
+        assertThat(codeOf(() -> get(other, "orphans", "old"))).as("new key with the same name").isEqualTo("AccessDenied");
         assertThat(other.headObject(request -> request.bucket("orphans").key("old")).contentLength()).isEqualTo(3);
         other.deleteObject(request -> request.bucket("orphans").key("old"));
         assertThat(cluster.files().find(EntryPath.parse("/buckets/orphans/old"))).isEmpty();
@@ -249,7 +249,7 @@ class KmsEncryptionTest {
             assertThat(keyed.putObject(request -> request.bucket("billing").key(key), RequestBody.fromString(key)).ssekmsKeyId())
                     .isEqualTo("invoices");
         }
-        assertThat(service.keysInPlain()).as("one key for the bucket").hasSize(before + 1);
+        assertThat(service.keysInPlain()).as("a single bucket key").hasSize(before + 1);
         assertThat(get(other, "billing", "b")).containsExactly('b');
 
         Entry changed = entry("billing/c");
@@ -309,7 +309,7 @@ class KmsEncryptionTest {
         @Override
         public <T> T change(Collection<EntryPath> paths, Step<T> step) throws IOException {
             isBusy = !isBusy;
-            if (isBusy) throw new FilerException(FilerException.Reason.BUSY, "others are changing " + paths);
+            if (isBusy) throw new FilerException(FilerException.Reason.BUSY, "concurrent modification of " + paths);
             return super.change(paths, step);
         }
     }

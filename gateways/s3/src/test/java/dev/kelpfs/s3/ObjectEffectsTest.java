@@ -155,7 +155,7 @@ class ObjectEffectsTest {
                 softly.assertThat(value.equals(effect.value)).as("%s: %s is \"%s\"", what, effect.name, value).isEqualTo(isChosen);
             } else {
                 String answer = send("GET", target + effect.shown, "", Map.of()).body();
-                softly.assertThat(answer.contains(effect.expected)).as("%s: %s shows %s", what, effect.name, answer).isEqualTo(isChosen);
+                softly.assertThat(answer.contains(effect.expected)).as("%s: %s returned %s", what, effect.name, answer).isEqualTo(isChosen);
             }
         }
     }

@@ -31,7 +31,7 @@ import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
 
 /** Uploads while a real OpenBao rotates its key, is sealed and opened again. {@code gateways/s3/real-openbao} starts one. */
 @ExtendWith(TestDirectories.class)
-@EnabledIfSystemProperty(named = "kelp.openbao", matches = "http://.*", disabledReason = "gateways/s3/real-openbao starts an OpenBao")
+@EnabledIfSystemProperty(named = "kelp.openbao", matches = "http://.*", disabledReason = "requires an OpenBao server; run gateways/s3/real-openbao")
 class OpenBaoTest {
     private static final String ADDRESS = System.getProperty("kelp.openbao", "");
     private static final String UNSEAL_KEY = System.getProperty("kelp.openbao.key", "");
@@ -107,7 +107,7 @@ class OpenBaoTest {
                 done("transit/keys/kelp-bills/config", new JsonObject().put("min_decryption_version", 2));
                 assertThat(get(reader, "old")).isEqualTo("old");
                 assertThat(refusal(client, "kelp-missing")).isEqualTo("KMS.NotFoundException");
-                assertThat(refusal(client, "others")).as("not for this role").isEqualTo("KMS.NotFoundException");
+                assertThat(refusal(client, "others")).as("not permitted for this role").isEqualTo("KMS.NotFoundException");
             }
         }
     }

@@ -494,7 +494,7 @@ class RawRequestsTest {
             changes.put(path, lost);
             return path;
         });
-        assertThat(exchange("GET /raw/elsewhere", "").body()).as("nobody should wait for it").contains("<Code>InternalError</Code>",
+        assertThat(exchange("GET /raw/elsewhere", "").body()).as("must not look retryable").contains("<Code>InternalError</Code>",
                 "cannot be read");
         assertThat(send("DELETE /raw/elsewhere", "")).isEqualTo("204");
     }

@@ -31,11 +31,11 @@ final class ReceivedEvents implements EventTargets {
 
     @Override
     public EventTarget open(TargetDefinition definition) throws IOException {
-        if (!definition.kind().equals(kind)) throw new IOException("this is for " + kind + ", got " + definition.kind());
+        if (!definition.kind().equals(kind)) throw new IOException("expected kind " + kind + ", got " + definition.kind());
         return new EventTarget() {
             @Override
             public void send(String key, String json) throws IOException {
-                if (away.contains(definition.id())) throw new IOException(definition.id() + " is away");
+                if (away.contains(definition.id())) throw new IOException(definition.id() + " is offline");
                 List<String> received = messages.computeIfAbsent(definition.id(), first -> new ArrayList<>());
                 synchronized (received) {
                     received.add(json);
@@ -83,6 +83,6 @@ final class ReceivedEvents implements EventTargets {
     }
 
     void awaitNames(String id, String key, int count) throws InterruptedException {
-        Await.until("target " + id + " has " + count + " events of " + key, Await.LONGEST, () -> names(id, key).size() >= count);
+        Await.until("target " + id + " has " + count + " events for " + key, Await.LONGEST, () -> names(id, key).size() >= count);
     }
 }

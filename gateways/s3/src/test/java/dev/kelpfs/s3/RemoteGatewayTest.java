@@ -164,7 +164,7 @@ class RemoteGatewayTest {
                     request -> request.sourceBucket("early").sourceKey("a").destinationBucket("early").destinationKey("b"));
             assertThat(copied.sdkHttpResponse().firstMatchingHeader("Transfer-Encoding")).contains("chunked");
             Entry entry = cluster.files().find(EntryPath.parse("/buckets/early/b")).orElseThrow();
-            assertThat(entry.getChunksList()).as("as the options say").noneMatch(chunk -> chunk.getCipherKey().isEmpty());
+            assertThat(entry.getChunksList()).as("encrypted as configured").noneMatch(chunk -> chunk.getCipherKey().isEmpty());
             assertThat(entry.getAttributes().getFileMode()).isEqualTo(0644);
             assertThat(copied.copyObjectResult().eTag())
                     .isEqualTo(client.headObject(request -> request.bucket("early").key("b")).eTag());
@@ -330,7 +330,7 @@ class RemoteGatewayTest {
                 {"version": 1, "locations": [{"locationPrefix": "/buckets/moving/tmp/", "ttl": "1h"},
                 {"locationPrefix": "/buckets/moving/copies/", "replication": "100"},
                 {"locationPrefix": "/buckets/moving/fixed/", "worm": true}]}""");
-        Await.until("the rules hold", Await.LONGEST, () -> {
+        Await.until("the rules take effect", Await.LONGEST, () -> {
             local.putObject(request -> request.bucket("moving").key("tmp/x"), RequestBody.fromBytes(new byte[5_000]));
             return ttlOf("tmp/x") > 0;
         });
@@ -346,7 +346,7 @@ class RemoteGatewayTest {
         for (S3Client client : List.of(local, remote)) {
             assertThatThrownBy(() -> client.putObject(
                     request -> request.bucket("moving").key("copies/x"), RequestBody.fromBytes(new byte[5_000])))
-                    .as("the reason, not only that it failed").hasMessageContaining("replication 100 needs 2 data centers, 1 is known")
+                    .as("reports the cause of the failure").hasMessageContaining("replication 100 needs 2 data centers, 1 is known")
                     .isInstanceOfSatisfying(S3Exception.class, full -> assertThat(full.statusCode()).isEqualTo(503));
         }
     }
@@ -413,7 +413,7 @@ class RemoteGatewayTest {
                     FuseAttributes.newBuilder().setFileSize(50).setFileMode(0600)).build());
             return path;
         });
-        assertThatThrownBy(() -> store(files[0], "third")).hasMessageContaining("0 are left");
+        assertThatThrownBy(() -> store(files[0], "third")).hasMessageContaining("(0 bytes free)");
     }
 
     private static WrittenContent store(FileTree files, String name) throws IOException {
@@ -463,11 +463,11 @@ class RemoteGatewayTest {
             String name = "\"Key\":\"handed-over/" + key + "\"";
             List<Integer> sizes = events.messages("queue").stream().filter(json -> json.contains(name))
                     .map(json -> Integer.valueOf(json.replaceAll(".*\"size\":(\\d+).*", "$1"))).toList();
-            assertThat(sizes).as("each change of key " + key).isSorted().hasSize(7);
+            assertThat(sizes).as("all changes to key " + key).isSorted().hasSize(7);
         }
         remote.deleteObject(request -> request.bucket("handed-over").key("0"));
         events.awaitNames("queue", "handed-over/0", 8);
-        assertThat(events.messages("queue").getLast()).as("who has deleted it")
+        assertThat(events.messages("queue").getLast()).as("source of the deletion")
                 .contains("ObjectRemoved:Delete", "\"sourceIPAddress\":\"127.0.0.1\"");
     }
 
@@ -487,7 +487,7 @@ class RemoteGatewayTest {
             }
             local.deleteObject(request -> request.bucket("heard").key("b.jpg"));
             for (List<String> lines : heard) {
-                Await.until("three events are heard", Await.LONGEST, () -> lines.size() >= 3);
+                Await.until("three events are received", Await.LONGEST, () -> lines.size() >= 3);
                 assertThat(lines.get(0)).startsWith("{\"Records\":[").contains("\"eventName\":\"s3:ObjectCreated:Put\"", "b.jpg");
                 assertThat(lines.get(1)).contains("s3:ObjectCreated:Put", "c.jpg");
                 assertThat(lines.get(2)).contains("s3:ObjectRemoved:Delete", "b.jpg");
@@ -524,7 +524,7 @@ class RemoteGatewayTest {
         LoggingEnabled log = LoggingEnabled.builder().targetBucket("records").targetPrefix("web/").build();
         Runnable start = () -> local.putBucketLogging(
                 request -> request.bucket("watched").bucketLoggingStatus(status -> status.loggingEnabled(log)));
-        assertThat(statusOf(start)).as("before it is allowed").isEqualTo(400);
+        assertThat(statusOf(start)).as("before permission is granted").isEqualTo(400);
         local.putBucketPolicy(request -> request.bucket("records").policy("""
                 {"Statement": [{"Effect": "Allow", "Principal": {"Service": "logging.s3.amazonaws.com"}, "Action": "s3:PutObject",
                   "Resource": "arn:aws:s3:::records/web/*", "Condition": {"ArnLike": {"aws:SourceArn": "arn:aws:s3:::watched"}}}]}"""));

@@ -7,7 +7,7 @@ import dev.kelpfs.s3.monitoring.Monitor.Outcome;
 import org.junit.jupiter.api.Test;
 
 class S3ErrorsTest {
-    private static final String INTERNAL = "assignment refused by master 10.0.0.3:9333";
+    private static final String INTERNAL = "assignment rejected by master 10.0.0.3:9333";
 
     private static final class Failure extends KelpException {
         private static final long serialVersionUID = 1L;

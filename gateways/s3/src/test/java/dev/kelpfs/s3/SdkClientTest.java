@@ -102,7 +102,7 @@ class SdkClientTest {
         assertThat(found.response().eTag()).isEqualTo(etag);
         assertThat(found.response().contentType()).isEqualTo("image/jpeg");
         assertThat(found.response().metadata()).containsEntry("place", "Rome");
-        assertThat(found.response().contentEncoding()).as("the frame of the body is no encoding").isNull();
+        assertThat(found.response().contentEncoding()).as("chunked framing is not a content encoding").isNull();
 
         byte[] part = client.getObjectAsBytes(request -> request.bucket("pictures").key("a b/cät+1.jpg").range("bytes=100000-100009"))
                 .asByteArray();
@@ -130,7 +130,7 @@ class SdkClientTest {
                     request -> request.bucket("films").key("film").uploadId(id).partNumber(each), RequestBody.fromBytes(part)).eTag();
             parts.addFirst(CompletedPart.builder().partNumber(number).eTag(tag).build());
         }
-        assertThat(client.listObjectsV2(request -> request.bucket("films")).contents()).as("nothing is there before the end").isEmpty();
+        assertThat(client.listObjectsV2(request -> request.bucket("films")).contents()).as("not visible before completion").isEmpty();
         assertThat(client.completeMultipartUpload(
                 request -> request.bucket("films").key("film").uploadId(id).multipartUpload(upload -> upload.parts(parts))).location())
                 .isEqualTo(cluster.url() + "/films/film");
@@ -229,7 +229,7 @@ class SdkClientTest {
         String target = events.define(cluster.files(), "all");
         client.createBucket(request -> request.bucket("told"));
         assertThatThrownBy(() -> tell("told", "arn:minio:sqs::nobody:test", "s3:ObjectCreated:*"))
-                .hasMessageContaining("there is no target arn:minio:sqs::nobody:test");
+                .hasMessageContaining("target arn:minio:sqs::nobody:test does not exist");
         client.putObject(request -> request.bucket("told").key("early"), RequestBody.fromString("nobody wants to know"));
         tell("told", target, "s3:ObjectCreated:*", "s3:ObjectRemoved:*", "s3:ObjectTagging:*");
         assertThat(client.getBucketNotificationConfiguration(request -> request.bucket("told")).queueConfigurations()).singleElement()
@@ -267,7 +267,7 @@ class SdkClientTest {
                 "\"key\":\"a+b/%C3%BC%2B1\",\"size\":7,\"eTag\":\"9a0364b9e99bb480dd25e1f0284c8555\",\"sequencer\":\"",
                 "\"sourceIPAddress\":\"127.0.0.1\"", "\"principalId\":\"admin\"", "\"arn\":\"arn:aws:s3:::told\"");
         assertThat(messages.get(6)).contains("\"versionId\":\"" + version + "\"");
-        assertThat(messages.get(5)).as("who has deleted it").contains("\"sourceIPAddress\":\"127.0.0.1\"");
+        assertThat(messages.get(5)).as("source of the deletion").contains("\"sourceIPAddress\":\"127.0.0.1\"");
     }
 
     private static void tell(String bucket, String target, String... events) {

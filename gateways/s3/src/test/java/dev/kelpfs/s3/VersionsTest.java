@@ -149,7 +149,7 @@ class VersionsTest {
                 default -> {
                     String content = "step " + step;
                     String version = put("model", key, content);
-                    if (!isEnabled) assertThat(version).as("only readers are told the id null").isNull();
+                    if (!isEnabled) assertThat(version).as("the null version id is returned only on reads").isNull();
                     model.put(key, version, content);
                 }
             }

@@ -33,7 +33,7 @@ record Authentication(SftpUsers users, List<PublicKey> authorities) {
                 AuthorizedKeyEntry entry = AuthorizedKeyEntry.parseAuthorizedKeyEntry(line);
                 if (entry != null) keys.add(entry.resolvePublicKey(null, PublicKeyEntryResolver.FAILING));
             } catch (GeneralSecurityException | IllegalArgumentException wrong) {
-                throw new IOException("an authority for certificates is no public key: " + line, wrong);
+                throw new IOException("certificate authority is not a valid public key: " + line, wrong);
             }
         }
         return new Authentication(users, List.copyOf(keys));
@@ -58,7 +58,7 @@ record Authentication(SftpUsers users, List<PublicKey> authorities) {
 
     static SftpUser userOf(SessionContext session) {
         SftpUser user = session.getAttribute(USER);
-        if (user == null) throw new IllegalStateException("files are opened only after a login");
+        if (user == null) throw new IllegalStateException("the session is not authenticated");
         return user;
     }
 }

@@ -27,7 +27,7 @@ final class SessionPlaces implements SessionListener {
         if (places.take(peer.getAddress())) {
             taken.put(session, peer.getAddress());
         } else {
-            LOG.debug("{} has too many connections, or there are too many in all", peer);
+            LOG.debug("rejecting {}: per-client or total connection limit reached", peer);
             session.close(true);
         }
     }

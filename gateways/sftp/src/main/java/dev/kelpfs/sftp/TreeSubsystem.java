@@ -135,10 +135,10 @@ final class TreeSubsystem extends SftpSubsystem {
         } else {
             // What servers say to each other has their addresses, and paths of others.
             long number = FAULTS.incrementAndGet();
-            if (failure instanceof IOException) LOG.warn("fault {} of SFTP: {}", number, causeOf(told).getMessage());
-            else LOG.error("fault {} of SFTP", number, failure);
-            String reason = told instanceof FileSystemException known ? known.getReason() : "the server failed";
-            sendStatus(buffer, id, status, reason + "; its log has more as fault " + number + " of SFTP", "");
+            if (failure instanceof IOException) LOG.warn("SFTP error #{}: {}", number, causeOf(told).getMessage());
+            else LOG.error("SFTP error #{}", number, failure);
+            String reason = told instanceof FileSystemException known ? known.getReason() : "internal server error";
+            sendStatus(buffer, id, status, reason + "; see SFTP error #" + number + " in the server log", "");
         }
     }
 

@@ -143,7 +143,7 @@ class SftpServerTest {
 
     @Test
     void programsWorkOnAMountedDirectory() throws Exception {
-        assumeThat(Path.of("/dev/fuse")).as("this machine cannot mount").exists();
+        assumeThat(Path.of("/dev/fuse")).as("FUSE is not available").exists();
         Path mounted = Files.createDirectory(programs.directory().resolve("mounted"));
         programs.succeeds("sshfs", "-p", Integer.toString(port), "-o", "IdentityFile=" + key, "-o", "StrictHostKeyChecking=no",
                 "-o", "UserKnownHostsFile=/dev/null", "alice@" + HOST + ":/", mounted.toString());
@@ -168,7 +168,7 @@ class SftpServerTest {
             session.close(true);
         }
         try (ClientSession session = login(); SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
-            byte[] kept = Await.value("the part is kept", Await.LONGEST, () -> Optional.of(files.read("precious.part").readAllBytes()));
+            byte[] kept = Await.value("the partial upload is saved", Await.LONGEST, () -> Optional.of(files.read("precious.part").readAllBytes()));
             assertThat(kept).isEqualTo(part);
             assertThat(files.read("precious").readAllBytes()).isEqualTo(old);
         }
@@ -205,7 +205,7 @@ class SftpServerTest {
             for (int i = 0; i < 1000; i++) files.open("many", OpenMode.Read);
             assertThatThrownBy(() -> files.open("many", OpenMode.Read)).isInstanceOf(SftpException.class);
             try (SftpClient next = SftpClientFactory.instance().createSftpClient(session)) {
-                assertThat(next.read("many").readAllBytes()).as("another one of the connection").containsExactly(7);
+                assertThat(next.read("many").readAllBytes()).as("another SFTP session on the same connection").containsExactly(7);
             }
         }
     }

@@ -31,7 +31,7 @@ record DavCall(Request request, EntryPath path, Caller caller, IfHeader conditio
             case "0" -> Depth.ZERO;
             case "1" -> Depth.ONE;
             case "infinity" -> Depth.INFINITY;
-            default -> throw new HttpException(400, "the header Depth is 0, 1 or infinity, got " + text);
+            default -> throw new HttpException(400, "Depth header must be 0, 1 or infinity, got " + text);
         };
     }
 
@@ -45,7 +45,7 @@ record DavCall(Request request, EntryPath path, Caller caller, IfHeader conditio
         try (BodyInputStream body = new BodyInputStream(request.body())) {
             byte[] document = body.readNBytes(MAX_DOCUMENT_BYTES + 1);
             if (document.length <= MAX_DOCUMENT_BYTES) return document;
-            throw new HttpException(413, "a document in a request has at most " + MAX_DOCUMENT_BYTES + " bytes");
+            throw new HttpException(413, "request document exceeds the limit of " + MAX_DOCUMENT_BYTES + " bytes");
         }
     }
 }

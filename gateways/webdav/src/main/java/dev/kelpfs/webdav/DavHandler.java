@@ -40,7 +40,7 @@ final class DavHandler implements BlockingHandler {
         // Windows asks for the class of the server before it asks its user for a password.
         if (name.equals("OPTIONS")) return options();
         Method method = methods.get(name);
-        if (method == null) return Response.error(405, name + " is not possible; the header Allow has what is").header("Allow", allowed());
+        if (method == null) return Response.error(405, "method " + name + " is not allowed; see the Allow header").header("Allow", allowed());
         Logins.Login login = logins.of(request);
         if (login.refusal().isPresent()) return login.refusal().get();
         try {
@@ -59,8 +59,8 @@ final class DavHandler implements BlockingHandler {
     /** What the masters and volume servers could not do. @throws KelpException if it is a fault */
     private static HttpException unstored(KelpException failed) throws KelpException {
         return switch (failed.reason()) {
-            case UNAVAILABLE -> new HttpException(503, "the servers that keep the data cannot be reached now; try again later");
-            case NO_ROOM -> new HttpException(507, "the cluster has no room for this file");
+            case UNAVAILABLE -> new HttpException(503, "the storage servers are unavailable; try again later");
+            case NO_ROOM -> new HttpException(507, "not enough space in the cluster for this file");
             case OTHER -> throw failed;
         };
     }
@@ -79,7 +79,7 @@ final class DavHandler implements BlockingHandler {
         String header = request.header("if").orElse("");
         IfHeader conditions = IfHeader.parse(header);
         if (!header.isEmpty() && !conditions.holds(new Stored(request, path, caller, tree.locks().read()))) {
-            throw new HttpException(412, "no list of conditions in the header If holds");
+            throw new HttpException(412, "no condition list in the If header is satisfied");
         }
         return new DavCall(request, path, caller, conditions);
     }

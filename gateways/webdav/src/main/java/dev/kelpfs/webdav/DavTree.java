@@ -27,7 +27,7 @@ record DavTree(FileTree files, UrlPaths urls, FileAccess access, StoredLocks loc
     Entry require(DavCall call, EntryPath path) throws IOException {
         Optional<Entry> found = files.find(path);
         if (found.isEmpty() && !access.shows(call.caller(), path)) throw denied(call, path);
-        return found.orElseThrow(() -> new HttpException(404, "there is no " + path));
+        return found.orElseThrow(() -> new HttpException(404, path + " does not exist"));
     }
 
     /** @throws HttpException 403 if the sender may not do this */
@@ -59,13 +59,13 @@ record DavTree(FileTree files, UrlPaths urls, FileAccess access, StoredLocks loc
     }
 
     static HttpException denied(DavCall call, EntryPath path) {
-        return new HttpException(403, call.caller().identity().name() + " may not " + call.request().method() + " " + path);
+        return new HttpException(403, call.caller().identity().name() + " is not allowed to " + call.request().method() + " " + path);
     }
 
     /** @throws HttpException 409 if a new entry would have no directory: clients must create each by itself (RFC 4918, 9.3.1) */
     void requireParent(EntryPath path) throws IOException {
         boolean isThere = path.isRoot() || files.find(path.parent()).filter(EntryMode::isDirectory).isPresent();
-        if (!isThere) throw new HttpException(CONFLICT, "there is no directory " + path.parent() + "; create it first");
+        if (!isThere) throw new HttpException(CONFLICT, "directory " + path.parent() + " does not exist; create it first");
     }
 
     /** The entity tag in quotes; empty for directories. */
@@ -80,6 +80,6 @@ record DavTree(FileTree files, UrlPaths urls, FileAccess access, StoredLocks loc
         String tag = current.map(entry -> EntryMode.isDirectory(entry) ? "\"\"" : tag(entry)).orElse("");
         long modified = current.map(entry -> entry.getAttributes().getMtime()).orElse(0L);
         if (Preconditions.check(request, tag, modified) == Preconditions.Outcome.PROCEED) return;
-        throw new HttpException(412, current.isPresent() ? "the file has changed, its entity tag is " + tag : "there is no such file");
+        throw new HttpException(412, current.isPresent() ? "the file has changed; its ETag is " + tag : "the file does not exist");
     }
 }

@@ -19,9 +19,9 @@ record Directories(DavTree tree) {
     Response make(DavCall call) throws IOException {
         EntryPath path = call.path();
         tree.requireAllowed(call, Use.MAKE_DIRECTORY, path);
-        if (call.document().length > 0) throw new HttpException(415, "MKCOL has no body; documents in it are not understood");
+        if (call.document().length > 0) throw new HttpException(415, "MKCOL with a request body is not supported");
         tree.files().change(List.of(path), changes -> {
-            if (path.equals(tree.urls().root()) || changes.find(path).isPresent()) throw new HttpException(405, path + " exists already");
+            if (path.equals(tree.urls().root()) || changes.find(path).isPresent()) throw new HttpException(405, path + " already exists");
             tree.requireParent(path);
             tree.locks().read().requireNameUnlocked(path, call.submitted());
             changes.put(path, directory(path, tree.clock().instant()));
@@ -39,11 +39,11 @@ record Directories(DavTree tree) {
     Response delete(DavCall call) throws IOException {
         EntryPath path = call.path();
         if (path.equals(tree.urls().root())) throw new HttpException(403, "the root cannot be deleted");
-        if (call.depth(Depth.INFINITY) != Depth.INFINITY) throw new HttpException(400, "DELETE has the Depth infinity");
+        if (call.depth(Depth.INFINITY) != Depth.INFINITY) throw new HttpException(400, "DELETE requires Depth: infinity");
         tree.require(call, path);
         tree.requireTreeAllowed(call, Use.DELETE, path);
         tree.files().change(List.of(path), changes -> {
-            Entry entry = changes.find(path).orElseThrow(() -> new HttpException(404, "there is no " + path));
+            Entry entry = changes.find(path).orElseThrow(() -> new HttpException(404, path + " does not exist"));
             DavTree.requirePreconditions(call.request(), java.util.Optional.of(entry));
             tree.locks().read().requireTreeUnlocked(path, call.submitted());
             changes.delete(path);

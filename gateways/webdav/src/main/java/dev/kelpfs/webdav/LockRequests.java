@@ -32,7 +32,7 @@ record LockRequests(DavTree tree, RandomGenerator random) {
         byte[] document = call.document();
         if (document.length == 0) return describe(Response.of(200), tree.locks().refresh(path, call.submitted(), seconds));
         Depth depth = call.depth(Depth.INFINITY);
-        if (depth == Depth.ONE) throw new HttpException(400, "LOCK has the Depth 0 or infinity");
+        if (depth == Depth.ONE) throw new HttpException(400, "LOCK requires Depth: 0 or infinity");
         tree.requireParent(path);
         Entry empty = PutRequests.empty(path, tree.clock().instant());
         Granted granted = tree.locks().grant(
@@ -58,7 +58,7 @@ record LockRequests(DavTree tree, RandomGenerator random) {
     Response unlock(DavCall call) throws IOException {
         String token = call.request().header("lock-token").orElse("").strip();
         if (!token.startsWith("<") || !token.endsWith(">")) {
-            throw new HttpException(400, "the header Lock-Token has a token in angle brackets, got \"" + token + "\"");
+            throw new HttpException(400, "Lock-Token header must contain a token in angle brackets, got \"" + token + "\"");
         }
         tree.locks().release(call.path(),
                 new Submitted(Set.of(token.substring(1, token.length() - 1)), call.caller().identity().name()));

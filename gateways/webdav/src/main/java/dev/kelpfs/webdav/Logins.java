@@ -43,12 +43,11 @@ record Logins(StoredIdentities identities, boolean isEncrypted, boolean acceptsP
         if (isLocal) return as(LOCAL, false, request, isSecure);
         if (header.isEmpty() && known.anonymous().isPresent()) return as(known.anonymous().get(), true, request, isSecure);
         if (!isSecure && !acceptsPlain && !request.remoteAddress().getAddress().isLoopbackAddress()) {
-            return Login.refused(Response.error(403, "passwords would cross the network in plain text, so they are refused; start the"
-                    + " server with -cert.file and -key.file, or with -plainLogin in a network that you trust"));
+            return Login.refused(Response.error(403, "password authentication is denied over an unencrypted connection;" + " start the server with -cert.file and -key.file, or with -plainLogin on a trusted network"));
         }
         Optional<Identity> identity = header.flatMap(value -> identity(value, known));
         return identity.isPresent() ? as(identity.get(), false, request, isSecure) : Login.refused(
-                Response.error(401, "log in with an access key: its id is the user name, its secret the password")
+                Response.error(401, "log in with an access key: use its id as the user name and its secret as the password")
                         .header("WWW-Authenticate", "Basic realm=\"Kelp\", charset=\"UTF-8\""));
     }
 

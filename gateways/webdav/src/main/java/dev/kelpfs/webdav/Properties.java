@@ -60,7 +60,7 @@ record Properties(DavTree tree) {
                 collect(call, path, below);
                 for (Found found : below) {
                     write(listing, found.path, found.entry, out);
-                    if (out.length() > MOST_CHARACTERS) throw new HttpException(403, "the answer is too long; ask with Depth: 1");
+                    if (out.length() > MOST_CHARACTERS) throw new HttpException(403, "response is too large; use Depth: 1");
                 }
             }
         }
@@ -109,7 +109,7 @@ record Properties(DavTree tree) {
         for (Found found : here) {
             below.add(found);
             if (below.size() > MOST_BELOW) {
-                throw new HttpException(403, "there are more than " + MOST_BELOW + " entries below; ask with Depth: 1 for each directory");
+                throw new HttpException(403, "the tree has more than " + MOST_BELOW + " entries; list each directory with Depth: 1");
             }
             if (EntryMode.isDirectory(found.entry)) collect(call, found.path, below);
         }
@@ -127,7 +127,7 @@ record Properties(DavTree tree) {
         Entry entry = tree.require(call, path);
         if (!update.isRefused()) {
             tree.files().change(List.of(path), changes -> {
-                Entry current = changes.find(path).orElseThrow(() -> new HttpException(404, "there is no " + path));
+                Entry current = changes.find(path).orElseThrow(() -> new HttpException(404, path + " does not exist"));
                 tree.locks().read().requireUnlocked(path, call.submitted());
                 changes.put(path, update.apply(current));
                 return path;

@@ -40,7 +40,7 @@ record PutRequests(DavTree tree, WebDavConfig.Storage storage) {
         EntryPath path = call.path();
         tree.requireAllowed(call, Use.WRITE, path);
         if (request.headers().contains("content-range")) {
-            throw new HttpException(400, "a part of a file cannot be stored; send the whole file without Content-Range");
+            throw new HttpException(400, "partial uploads are not supported; send the whole file without Content-Range");
         }
         Optional<Long> modified = modified(request);
         String type = type(request, path);
@@ -104,7 +104,7 @@ record PutRequests(DavTree tree, WebDavConfig.Storage storage) {
         try {
             return text.map(seconds -> (long) Double.parseDouble(seconds));
         } catch (NumberFormatException wrong) {
-            throw new HttpException(400, "the header X-OC-Mtime has seconds since 1970, got " + text.orElse(""));
+            throw new HttpException(400, "X-OC-Mtime header must be seconds since the epoch, got " + text.orElse(""));
         }
     }
 

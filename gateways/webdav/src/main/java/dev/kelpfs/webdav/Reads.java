@@ -36,7 +36,7 @@ record Reads(DavTree tree, RangeResponses ranges) {
             case NOT_MODIFIED -> {
                 return Response.of(304).header("ETag", DavTree.tag(entry));
             }
-            case FAILED -> throw new HttpException(412, "the file has changed, its entity tag is " + DavTree.tag(entry));
+            case FAILED -> throw new HttpException(412, "the file has changed; its ETag is " + DavTree.tag(entry));
             case PROCEED -> { }
         }
         requireReadable(path, entry);
@@ -53,7 +53,7 @@ record Reads(DavTree tree, RangeResponses ranges) {
 
     static void requireReadable(EntryPath path, Entry entry) {
         if (!EntryContent.isEncryptedByGateway(entry)) return;
-        throw new HttpException(403, path + " is encrypted by the S3 gateway, and can only be read there");
+        throw new HttpException(403, path + " is encrypted by the S3 gateway and can only be read through it");
     }
 
     /** The content of a file, which is fetched first if it is at a remote storage. */
@@ -93,7 +93,7 @@ record Reads(DavTree tree, RangeResponses ranges) {
             out.append("<li><a href=\"").append(XmlText.escape(url)).append("\">")
                     .append(XmlText.escape(entry.getName())).append(isDirectory ? "/" : "").append("</a></li>\n");
         }
-        if (entries.size() == MOST_LISTED) out.append("<li>… and more; use a WebDAV client to see all</li>\n");
+        if (entries.size() == MOST_LISTED) out.append("<li>… and more; use a WebDAV client to see all entries</li>\n");
         return Response.of(200).header("Content-Type", "text/html; charset=utf-8").body(out.append("</ul></body></html>\n").toString());
     }
 }

@@ -31,7 +31,7 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
         EntryPath from = call.path();
         EntryPath to = tree.urls().destination(call.request());
         Entry source = tree.require(call, from);
-        if (call.depth(Depth.INFINITY) != Depth.INFINITY) throw new HttpException(400, "MOVE has the Depth infinity");
+        if (call.depth(Depth.INFINITY) != Depth.INFINITY) throw new HttpException(400, "MOVE requires Depth: infinity");
         tree.requireTreeAllowed(call, Use.READ, from);
         tree.requireTreeAllowed(call, Use.DELETE, from);
         DavTree.requirePreconditions(call.request(), Optional.of(source));
@@ -48,7 +48,7 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
         EntryPath to = tree.urls().destination(call.request());
         Entry source = tree.require(call, from);
         Depth depth = call.depth(Depth.INFINITY);
-        if (depth == Depth.ONE) throw new HttpException(400, "COPY has the Depth 0 or infinity");
+        if (depth == Depth.ONE) throw new HttpException(400, "COPY requires Depth: 0 or infinity");
         if (depth == Depth.INFINITY) tree.requireTreeAllowed(call, Use.READ, from);
         else tree.requireAllowed(call, Use.READ, from);
         DavTree.requirePreconditions(call.request(), Optional.of(source));
@@ -112,7 +112,7 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
     /** @return whether something is replaced @throws HttpException if the new place cannot be written */
     private boolean requireFree(DavCall call, EntryPath from, EntryPath to) throws IOException {
         if (to.equals(from) || to.isBelow(from) || from.isBelow(to)) {
-            throw new HttpException(403, from + " cannot go to " + to + ", because one is in the other");
+            throw new HttpException(403, "cannot copy or move " + from + " to " + to + ": one contains the other");
         }
         if (to.equals(tree.urls().root())) throw new HttpException(403, "the root cannot be replaced");
         // What comes to a place beside the buckets becomes one.
@@ -121,7 +121,7 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
         tree.requireParent(to);
         if (target.isPresent()) {
             if (call.request().header("overwrite").filter("F"::equalsIgnoreCase).isPresent()) {
-                throw new HttpException(412, to + " exists already, and the header Overwrite is F");
+                throw new HttpException(412, to + " already exists and the Overwrite header is F");
             }
             tree.requireTreeAllowed(call, Use.DELETE, to);
             tree.locks().read().requireTreeUnlocked(to, call.submitted());

@@ -14,7 +14,7 @@ record UrlPaths(EntryPath root) {
     /** The entry that a request is about. @throws HttpException 400 if it names none */
     EntryPath of(Request request) {
         // No client sends a fragment by intention, and cutting it off would change another file.
-        if (request.rawPath().indexOf('#') >= 0) throw new HttpException(400, "the path has a fragment; write # as %23");
+        if (request.rawPath().indexOf('#') >= 0) throw new HttpException(400, "the path contains a fragment; encode # as %23");
         return entry(request.path());
     }
 
@@ -25,7 +25,7 @@ record UrlPaths(EntryPath root) {
      */
     EntryPath destination(Request request) {
         String url = request.header("destination").orElseThrow(
-                () -> new HttpException(400, "the header Destination is missing, expected the URL of the new place"));
+                () -> new HttpException(400, "missing Destination header; expected the target URL"));
         return entry(decoded(localPath(request, url)));
     }
 
@@ -46,14 +46,14 @@ record UrlPaths(EntryPath root) {
         String host = path < 0 ? url.substring(authority + 3) : url.substring(authority + 3, path);
         boolean isHere = host.equalsIgnoreCase(request.header("host").orElse(""))
                 || host.equalsIgnoreCase(request.header("x-forwarded-host").orElse(""));
-        if (!isHere) throw new HttpException(BAD_GATEWAY, host + " is another server; files are copied and moved only within this one");
+        if (!isHere) throw new HttpException(BAD_GATEWAY, host + " is a different server; files can only be copied or moved within this server");
         return path < 0 ? "/" : url.substring(path);
     }
 
     private static String decoded(String path) {
         int end = path.indexOf('?');
         return PercentCoding.decodePath(end < 0 ? path : path.substring(0, end))
-                .orElseThrow(() -> new HttpException(400, path + " has a % that two hexadecimal digits do not follow"));
+                .orElseThrow(() -> new HttpException(400, path + " contains a % that is not followed by two hex digits"));
     }
 
     private EntryPath entry(String path) {

@@ -165,11 +165,11 @@ class WebDavServerTest {
         copyWhileOthersStore("copied/first");
         assertThat(code("GET", "copied/first", "")).isEqualTo(200);
         copyWhileOthersStore("copied/second");
-        assertThat(code("GET", "copied/first", "")).as("it would have been replaced").isEqualTo(200);
-        assertThat(code("GET", "copied/a0", "")).as("a copy").isEqualTo(404);
+        assertThat(code("GET", "copied/first", "")).as("the destination that would have been replaced").isEqualTo(200);
+        assertThat(code("GET", "copied/a0", "")).as("a copied file").isEqualTo(404);
         List<String> places = Pattern.compile("copied[.]webdav-[0-9a-f]{16}").matcher(send("GET", filer(""), "").body())
                 .results().map(MatchResult::group).toList();
-        assertThat(places).as("where the other file is").isNotEmpty();
+        assertThat(places).as("directory holding the concurrently written file").isNotEmpty();
         assertThat(code("GET", places.getFirst() + "/second", "")).isEqualTo(200);
     }
 

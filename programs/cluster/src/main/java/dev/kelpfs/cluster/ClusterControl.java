@@ -88,7 +88,7 @@ public final class ClusterControl implements Function<List<String>, Map<String, 
 
     private LocalCluster running(String number) {
         LocalCluster cluster = clusters.get(number);
-        if (cluster == null) throw new IllegalArgumentException("cluster " + number + " does not run");
+        if (cluster == null) throw new IllegalArgumentException("cluster " + number + " is not running");
         return cluster;
     }
 

@@ -80,7 +80,7 @@ final class LocalCluster implements AutoCloseable {
             if (last.getResponseCode() == HttpURLConnection.HTTP_OK) return;
             LockSupport.parkNanos(RETURN_PAUSE_NANOS);
         }
-        throw new IOException("the master does not know the volume server again: status " + (last == null ? 0 : last.getResponseCode()));
+        throw new IOException("the volume server did not re-register with the master: status " + (last == null ? 0 : last.getResponseCode()));
     }
 
     /** Whether the volume server's disk takes no more data. When it does again, the server starts anew: it looks only now and then. */

@@ -43,7 +43,7 @@ final class ChildProcess implements Function<List<String>, Map<String, String>> 
                     "--sun-misc-unsafe-memory-access=allow", "-cp", jar, ChildProcess.class.getName())
                     .redirectError(ProcessBuilder.Redirect.INHERIT).start());
         } catch (IOException | URISyntaxException failed) {
-            throw new IllegalStateException("cannot start the servers of Kelp with " + java + ": " + failed.getMessage(), failed);
+            throw new IllegalStateException("failed to start the Kelp servers with " + java + ": " + failed.getMessage(), failed);
         }
     }
 
@@ -77,9 +77,9 @@ final class ChildProcess implements Function<List<String>, Map<String, String>> 
             requests.flush();
             line = replies.readLine();
         } catch (IOException ended) {
-            throw new IllegalStateException("the process with the servers of Kelp has ended: " + ended.getMessage(), ended);
+            throw new IllegalStateException("the Kelp server process has exited: " + ended.getMessage(), ended);
         }
-        if (line == null) throw new IllegalStateException("the process with the servers of Kelp has ended; its errors are above");
+        if (line == null) throw new IllegalStateException("the Kelp server process has exited; see the errors above");
         List<String> words = decode(line);
         Map<String, String> reply = new LinkedHashMap<>();
         for (int i = 0; i + 1 < words.size(); i += 2) reply.put(words.get(i), words.get(i + 1));

@@ -110,7 +110,7 @@ public final class EmbeddedKelp implements AutoCloseable {
 
     private String named(String name) {
         String value = addresses.get(name);
-        if (value == null) throw new IllegalStateException("the servers did not say their " + name);
+        if (value == null) throw new IllegalStateException("the servers did not report their " + name);
         return value;
     }
 

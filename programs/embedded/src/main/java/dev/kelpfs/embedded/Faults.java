@@ -95,7 +95,7 @@ public final class Faults {
         try {
             known = FaultyNetwork.to(kelp.endpoint());
         } catch (IOException noPort) {
-            throw new UncheckedIOException("no port for a network that fails: " + noPort.getMessage(), noPort);
+            throw new UncheckedIOException("failed to bind a port for the fault injection proxy: " + noPort.getMessage(), noPort);
         }
         network = known;
         return known;

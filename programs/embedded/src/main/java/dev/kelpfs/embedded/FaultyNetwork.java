@@ -60,7 +60,7 @@ final class FaultyNetwork implements AutoCloseable {
     }
 
     void breakNextAfter(long bytes) {
-        if (bytes < 0) throw new IllegalArgumentException("an answer breaks off after 0 bytes or more, got " + bytes);
+        if (bytes < 0) throw new IllegalArgumentException("byte count must not be negative, got " + bytes);
         breakAfter.set(bytes);
     }
 

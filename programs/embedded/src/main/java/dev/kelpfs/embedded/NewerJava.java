@@ -26,9 +26,7 @@ final class NewerJava {
             Path java = home.resolve("bin/java");
             if (version(home) >= Servers.JAVA && Files.isExecutable(java)) return java;
         }
-        throw new IllegalStateException("the servers of Kelp need Java " + Servers.JAVA + " or newer; this JVM is "
-                + Runtime.version().feature() + ", and no newer one was found. Install a JDK " + Servers.JAVA
-                + ", or name its directory in " + VARIABLE + " or -D" + PROPERTY);
+        throw new IllegalStateException("the Kelp servers require Java " + Servers.JAVA + " or later; this JVM is Java " + Runtime.version().feature() + " and no newer one was found. Install JDK " + Servers.JAVA + ", or set " + VARIABLE + " or -D" + PROPERTY + " to its directory");
     }
 
     private static List<Path> homes() {

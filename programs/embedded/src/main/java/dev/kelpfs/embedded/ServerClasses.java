@@ -48,7 +48,7 @@ final class ServerClasses extends ClassLoader {
             Object control = classes.loadClass(CONTROL).getConstructor().newInstance();
             return request -> asked((Function<List<String>, Map<String, String>>) control, request, classes);
         } catch (ReflectiveOperationException damaged) {
-            throw new IllegalStateException("the jar of kelp-embedded is damaged: " + damaged, damaged);
+            throw new IllegalStateException("the kelp-embedded jar is corrupt: " + damaged, damaged);
         } finally {
             current.setContextClassLoader(before);
         }
@@ -69,7 +69,7 @@ final class ServerClasses extends ClassLoader {
     private static ServerClasses open() {
         URL found = ServerClasses.class.getClassLoader().getResource(PREFIX + path(CONTROL));
         if (found == null) {
-            throw new IllegalStateException("the servers are not in the jar of kelp-embedded; was it packed again without them?");
+            throw new IllegalStateException("the server classes are missing from the kelp-embedded jar; was it repackaged without them?");
         }
         try {
             JarURLConnection connection = (JarURLConnection) found.openConnection();
@@ -77,7 +77,7 @@ final class ServerClasses extends ClassLoader {
             String text = found.toString();
             return new ServerClasses(connection.getJarFile(), text.substring(0, text.length() - path(CONTROL).length()));
         } catch (IOException failed) {
-            throw new UncheckedIOException("cannot read the servers of Kelp in " + found + ": " + failed.getMessage(), failed);
+            throw new UncheckedIOException("failed to read the Kelp server classes from " + found + ": " + failed.getMessage(), failed);
         }
     }
 
@@ -93,7 +93,7 @@ final class ServerClasses extends ClassLoader {
             byte[] code = in.readAllBytes();
             return defineClass(name, code, 0, code.length);
         } catch (IOException failed) {
-            throw new ClassNotFoundException(name + " cannot be read from " + jar.getName(), failed);
+            throw new ClassNotFoundException("failed to read " + name + " from " + jar.getName(), failed);
         }
     }
 

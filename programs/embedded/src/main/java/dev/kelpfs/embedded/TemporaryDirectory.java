@@ -42,7 +42,7 @@ final class TemporaryDirectory implements AutoCloseable {
             deleteAbandoned(whole);
             return new TemporaryDirectory(whole, lock);
         } catch (IOException failed) {
-            throw new UncheckedIOException("cannot make a directory for the data of Kelp: " + failed.getMessage(), failed);
+            throw new UncheckedIOException("failed to create the Kelp data directory: " + failed.getMessage(), failed);
         }
     }
 
@@ -80,7 +80,7 @@ final class TemporaryDirectory implements AutoCloseable {
             lock.close();
             delete(whole);
         } catch (IOException failed) {
-            throw new UncheckedIOException("the data of Kelp in " + whole + " cannot be deleted: " + failed.getMessage(), failed);
+            throw new UncheckedIOException("failed to delete the Kelp data in " + whole + ": " + failed.getMessage(), failed);
         }
     }
 

@@ -97,7 +97,7 @@ public final class KelpServer implements BeforeAllCallback, AfterAllCallback, Be
     /** The servers themselves. @throws IllegalStateException before and after the tests */
     public synchronized EmbeddedKelp kelp() {
         if (running != null) return running;
-        throw new IllegalStateException("Kelp runs during the tests only; was the field registered with @RegisterExtension?");
+        throw new IllegalStateException("Kelp only runs during tests; is the field annotated with @RegisterExtension?");
     }
 
     @Override

@@ -35,7 +35,7 @@ final class EntryStream implements DirectoryStream<Path>, Iterator<Path> {
 
     @Override
     public Iterator<Path> iterator() {
-        if (isStarted || isEnded) throw new IllegalStateException("a stream of " + directory + " is read once, before it is closed");
+        if (isStarted || isEnded) throw new IllegalStateException("directory stream for " + directory + " is closed or its iterator was already obtained");
         isStarted = true;
         return this;
     }

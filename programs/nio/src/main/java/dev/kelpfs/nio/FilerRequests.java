@@ -176,7 +176,7 @@ final class FilerRequests {
     /** A file whose content can be read, which may have to come from a mounted bucket first. */
     Entry readable(String path, Entry file) throws IOException {
         if (EntryContent.isEncryptedByGateway(file)) {
-            throw new FileSystemException(path, null, "was encrypted by the S3 gateway and can only be read there");
+            throw new FileSystemException(path, null, "is encrypted by the S3 gateway and can only be read through it");
         }
         return client.withContent(path, file);
     }

@@ -260,13 +260,13 @@ final class KelpFileChannel extends FileChannel {
 
     @Override
     public MappedByteBuffer map(MapMode mode, long at, long size) {
-        throw new UnsupportedByFilersException("files of a filer cannot be mapped into memory; read " + path + " instead");
+        throw new UnsupportedByFilersException("filer files cannot be memory-mapped; read " + path + " instead");
     }
 
     @Override
     public FileLock lock(long at, long size, boolean shared) throws IOException {
         FileLock taken = take(at, size, shared, true);
-        if (taken == null) throw new IllegalStateException("a lock that was waited for is there");
+        if (taken == null) throw new IllegalStateException("blocking lock call returned no lock");
         return taken;
     }
 
@@ -280,7 +280,7 @@ final class KelpFileChannel extends FileChannel {
         requireOpen();
         if (shared && !access.reads) throw new NonReadableChannelException();
         if (!shared && !access.writes) throw new NonWritableChannelException();
-        if (at < 0 || size <= 0) throw new IllegalArgumentException("no range: " + size + " bytes from " + at);
+        if (at < 0 || size <= 0) throw new IllegalArgumentException("invalid lock range: " + size + " bytes at position " + at);
         try {
             Optional<PosixLockRange> range = files.locks().take(path, at, size, shared, waits);
             if (range.isEmpty()) return null;

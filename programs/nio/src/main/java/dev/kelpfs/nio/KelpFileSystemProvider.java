@@ -79,7 +79,7 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
     /** @param environment must be empty */
     @Override
     public synchronized FileSystem newFileSystem(URI uri, Map<String, ?> environment) {
-        if (!environment.isEmpty()) throw new IllegalArgumentException("there are no settings, got " + environment.keySet());
+        if (!environment.isEmpty()) throw new IllegalArgumentException("no environment options are supported, got " + environment.keySet());
         if (open.containsKey(filer(uri))) throw new FileSystemAlreadyExistsException(uri.toString());
         return connected(uri);
     }
@@ -105,7 +105,7 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
 
     private static String filer(URI uri) {
         if (SCHEME.equalsIgnoreCase(uri.getScheme()) && uri.getAuthority() != null) return uri.getAuthority();
-        throw new IllegalArgumentException("expected an address as in kelp://localhost:8888/buckets/photos, got " + uri);
+        throw new IllegalArgumentException("expected a URI such as kelp://localhost:8888/buckets/photos, got " + uri);
     }
 
     synchronized void forget(KelpFileSystem closed) {
@@ -124,7 +124,7 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
         boolean writes = appends || options.contains(StandardOpenOption.WRITE);
         boolean reads = options.contains(StandardOpenOption.READ) || !writes;
         if (appends && (reads || options.contains(StandardOpenOption.TRUNCATE_EXISTING))) {
-            throw new IllegalArgumentException("APPEND goes with neither READ nor TRUNCATE_EXISTING");
+            throw new IllegalArgumentException("APPEND cannot be combined with READ or TRUNCATE_EXISTING");
         }
         boolean isSynced = options.contains(StandardOpenOption.SYNC) || options.contains(StandardOpenOption.DSYNC);
         KelpPath own = KelpPath.of(path);
@@ -209,7 +209,7 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
     public void copy(Path source, Path target, CopyOption... options) throws IOException {
         KelpPath from = List.of(options).contains(LinkOption.NOFOLLOW_LINKS) ? KelpPath.of(source) : target(KelpPath.of(source));
         KelpPath to = KelpPath.of(target);
-        if (List.of(options).contains(StandardCopyOption.ATOMIC_MOVE)) throw new UnsupportedByFilersException("a copy is no ATOMIC_MOVE");
+        if (List.of(options).contains(StandardCopyOption.ATOMIC_MOVE)) throw new UnsupportedByFilersException("ATOMIC_MOVE is not a valid copy option");
         FilerRequests files = from.getFileSystem().files();
         Entry entry = files.existing(from.remote());
         if (from.getFileSystem() == to.getFileSystem() && from.remote().equals(to.remote())) return;
@@ -240,7 +240,7 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
         boolean replaces = wanted.contains(StandardCopyOption.REPLACE_EXISTING) || wanted.contains(StandardCopyOption.ATOMIC_MOVE);
         if (from.getFileSystem() != to.getFileSystem()) {
             if (wanted.contains(StandardCopyOption.ATOMIC_MOVE)) {
-                throw new AtomicMoveNotSupportedException(source.toString(), target.toString(), "they are at different filers");
+                throw new AtomicMoveNotSupportedException(source.toString(), target.toString(), "source and target are on different filers");
             }
             if (!from.getFileSystem().files().list(from.remote(), "", 1).isEmpty()) throw new DirectoryNotEmptyException(source.toString());
             copy(source, target, replaces
@@ -291,7 +291,7 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
         if (type == BasicFileAttributes.class || type == PosixFileAttributes.class) {
             return type.cast(attributes(KelpPath.of(path), options));
         }
-        throw new UnsupportedByFilersException("filers have basic and posix attributes, not " + type.getName());
+        throw new UnsupportedByFilersException("only basic and posix attributes are supported, got " + type.getName());
     }
 
     @Override

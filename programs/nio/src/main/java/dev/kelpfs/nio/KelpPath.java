@@ -33,7 +33,7 @@ final class KelpPath implements Path {
 
     /** @throws InvalidPathException if it holds a NUL, which no name can */
     static KelpPath of(KelpFileSystem fileSystem, String text) {
-        if (text.indexOf('\0') >= 0) throw new InvalidPathException(text, "names have no NUL");
+        if (text.indexOf('\0') >= 0) throw new InvalidPathException(text, "NUL character not allowed");
         List<String> names = Arrays.stream(text.split("/")).filter(name -> !name.isEmpty()).toList();
         return new KelpPath(fileSystem, text.startsWith("/"), names);
     }
@@ -41,7 +41,7 @@ final class KelpPath implements Path {
     /** @throws ProviderMismatchException for a path of another provider */
     static KelpPath of(Path path) {
         if (path instanceof KelpPath own) return own;
-        throw new ProviderMismatchException(path + " is no path of a filer");
+        throw new ProviderMismatchException(path + " is not a filer path");
     }
 
     /** As the filer knows it: absolute, without {@code .} and {@code ..}. */
@@ -96,7 +96,7 @@ final class KelpPath implements Path {
     @Override
     public KelpPath subpath(int begin, int end) {
         if (begin < 0 || end > names.size() || begin >= end) {
-            throw new IllegalArgumentException(this + " has no names from " + begin + " to " + end);
+            throw new IllegalArgumentException("invalid subpath of " + this + ": from " + begin + " to " + end);
         }
         return with(false, names.subList(begin, end));
     }
@@ -155,14 +155,14 @@ final class KelpPath implements Path {
     public KelpPath relativize(Path other) {
         KelpPath path = of(other);
         if (path.isAbsolute != isAbsolute) {
-            throw new IllegalArgumentException("one of " + this + " and " + other + " is absolute, the other is not");
+            throw new IllegalArgumentException(this + " and " + other + " must both be absolute or both be relative");
         }
         List<String> from = isEmpty() ? List.of() : names;
         List<String> to = path.isEmpty() ? List.of() : path.names;
         int common = 0;
         while (common < from.size() && common < to.size() && from.get(common).equals(to.get(common))) common++;
         if (from.subList(common, from.size()).contains("..")) {
-            throw new IllegalArgumentException("the way from " + this + " to " + other + " is not known, because of its ..");
+            throw new IllegalArgumentException("cannot compute a relative path from " + this + " to " + other + ": the base contains ..");
         }
         List<String> up = Collections.nCopies(from.size() - common, "..");
         return with(false, joined(up, to.subList(common, to.size())));
@@ -191,7 +191,7 @@ final class KelpPath implements Path {
     @Override
     public WatchKey register(WatchService watcher, WatchEvent.Kind<?>[] events, WatchEvent.Modifier... modifiers) throws IOException {
         if (watcher instanceof ChangeWatcher own) return own.register(this, events);
-        throw new ProviderMismatchException("the watcher belongs to other files; take that of this path's file system");
+        throw new ProviderMismatchException("the watch service belongs to another file system; use one from this path's file system");
     }
 
     /** By names, so that a directory comes right before what is in it. */

@@ -63,6 +63,6 @@ final class NamedAttributes {
     private static String view(String attribute) {
         String view = attribute.contains(":") ? attribute.substring(0, attribute.indexOf(':')) : "basic";
         if (Set.of("basic", "owner", "posix").contains(view)) return view;
-        throw new UnsupportedByFilersException("filers have the views basic, owner and posix, not " + view);
+        throw new UnsupportedByFilersException("only the basic, owner and posix views are supported, got " + view);
     }
 }

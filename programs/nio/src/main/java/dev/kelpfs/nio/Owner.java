@@ -21,7 +21,7 @@ record Owner(int id) implements GroupPrincipal {
     /** @throws IOException for one that is not of this kind */
     static int id(UserPrincipal principal) throws IOException {
         if (principal instanceof Owner own) return own.id;
-        throw new IOException("files of a filer belong to numbers, as its own lookup service gives them; got " + principal);
+        throw new IOException("owner must be a numeric id from this file system's lookup service, got " + principal);
     }
 
     /** Finds them by their numbers. */

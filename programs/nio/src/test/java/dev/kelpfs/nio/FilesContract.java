@@ -236,7 +236,7 @@ abstract class FilesContract {
             List<String> seen = new ArrayList<>();
             while (seen.size() < 2) {
                 WatchKey key = watcher.poll(1, TimeUnit.MINUTES);
-                assertThat(key).as("news after " + seen).isNotNull();
+                assertThat(key).as("next event after " + seen).isNotNull();
                 key.pollEvents().forEach(event -> seen.add(event.kind() + " " + event.context()));
                 key.reset();
             }

@@ -31,11 +31,11 @@ class BannedCallsTest {
                     // Programs embed the clients and servers without saying what clock they have.
                     Set.of("dev.kelpfs.cli", "dev.kelpfs.filer.cluster.ClusterRuntime", "dev.kelpfs.filerclient.FilerClientOptions",
                             "dev.kelpfs.core.token.ClusterKey"),
-                    "take a java.time.InstantSource; only cli wires the real clock"),
+                    "inject a java.time.InstantSource; only cli wires the real clock"),
             new Ban(
                     call -> is(call, "java.lang.System", "nanoTime"),
                     Set.of("dev.kelpfs.core.Ticker"),
-                    "take a dev.kelpfs.core.Ticker"),
+                    "inject a dev.kelpfs.core.Ticker"),
             new Ban(
                     call -> is(call, "java.lang.Math", "random")
                             || is(call, "java.util.concurrent.ThreadLocalRandom", "current")
@@ -43,7 +43,7 @@ class BannedCallsTest {
                             || is(call, "java.util.Random", "<init>") && call.getRawParameterTypes().isEmpty()
                             || is(call, "java.util.Collections", "shuffle") && call.getRawParameterTypes().size() == 1,
                     Set.of("dev.kelpfs.cli"),
-                    "take a java.util.random.RandomGenerator"),
+                    "inject a java.util.random.RandomGenerator"),
             new Ban(
                     call -> is(call, "java.nio.file.Files", null)
                             || is(call, "java.nio.channels.FileChannel", "open")
@@ -56,15 +56,15 @@ class BannedCallsTest {
                             "dev.kelpfs.client.LocalFile",
                             "dev.kelpfs.shell.fs.MetadataFile", "dev.kelpfs.shell.fs.OutputFile",
                             "dev.kelpfs.shell.fs.FsMetaChangeVolumeIdCommand", "dev.kelpfs.shell.identity.PrivateFile"),
-                    "go through dev.kelpfs.disk.Disk, the one door to files"),
+                    "use dev.kelpfs.disk.Disk for all file access"),
             new Ban(
                     call -> is(call, "java.time.Duration", "multipliedBy") || is(call, "java.time.Duration", "dividedBy"),
                     Set.of("dev.kelpfs.benchmarks", "dev.kelpfs.testkit"),
-                    "count in nanoseconds; these make the constants of BigDecimal, a tenth of a second in a young process"),
+                    "compute in nanoseconds; these methods initialize BigDecimal, which costs 100 ms at" + " startup"),
             new Ban(
                     call -> is(call, "java.lang.System", "exit") || is(call, "java.lang.Runtime", "halt"),
                     Set.of("dev.kelpfs.cli", "dev.kelpfs.embedded.ChildProcess"),
-                    "throw; only cli ends the process"));
+                    "throw an exception; only cli may exit the process"));
 
     @Test
     void timeChanceAndFilesComeThroughTheirDoors() {

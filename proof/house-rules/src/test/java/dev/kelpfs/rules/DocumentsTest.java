@@ -100,14 +100,14 @@ class DocumentsTest {
                 problem(page.group(), comment.substring(page.end())).ifPresent(problem -> wrong.add(file + ": " + problem));
             }
         }));
-        assertThat(wrong).as("name a page and its headings as they are, with commas between them and another mark behind the last")
+        assertThat(wrong).as("cite the page and its headings exactly, separated by commas, with different punctuation after the" + " last one")
                 .isEmpty();
     }
 
     /** @param behind what follows the page: headings, each behind a comma */
     private static Optional<String> problem(String page, String behind) {
         List<String> headings = HEADINGS.get(page);
-        if (headings == null) return Optional.of("there is no " + page);
+        if (headings == null) return Optional.of(page + " does not exist");
         String rest = behind;
         while (rest.startsWith(", ")) {
             String named = rest.substring(2);
@@ -130,7 +130,7 @@ class DocumentsTest {
         List<String> wrong = new ArrayList<>();
         COMMENTS.forEach((file, comments) -> comments.forEach(comment ->
                 SOURCE.matcher(comment).results().forEach(source -> wrong.add(file + ": " + source.group()))));
-        assertThat(wrong).as("name a page of docs/ and a heading, an RFC, an address, or a paper with its year").isEmpty();
+        assertThat(wrong).as("cite a page in docs/ with a heading, an RFC, a URL, or a paper with its year").isEmpty();
     }
 
     @Test
@@ -139,9 +139,9 @@ class DocumentsTest {
         List<String> types = TYPE.matcher(text).results().map(name -> name.group(1)).filter(name -> !OF_THE_JDK.contains(name)).toList();
         assertThat(types).hasSizeGreaterThan(10);
         assertThat(types.stream().filter(name -> COMMENTS.keySet().stream().noneMatch(file -> file.endsWith("/" + name + ".java"))))
-                .as("types that ARCHITECTURE.md names and nobody has: rename them there too").isEmpty();
+                .as("types in ARCHITECTURE.md that do not exist; rename them there too").isEmpty();
         assertThat(SourceTree.modules().stream().map(module -> "| `" + module.getFileName() + "` |").filter(row -> !text.contains(row)))
-                .as("modules without a line in ARCHITECTURE.md").isEmpty();
+                .as("modules without a row in ARCHITECTURE.md").isEmpty();
     }
 
     @Test

@@ -28,8 +28,7 @@ class LauncherBuildTest {
             for (int i = 0; i < found.getLength(); i++) wrong.add(SourceTree.ROOT.relativize(pom) + ": " + found.item(i).getTextContent());
         }
 
-        assertThat(modules).as("modules that were found; fewer means that this test looks at nothing").hasSizeGreaterThan(8);
-        assertThat(wrong).as("jars of tests that every build asks for: move them to a profile that is off with -Dmaven.test.skip=true, "
-                + "as files/filer/pom.xml does").isEmpty();
+        assertThat(modules).as("modules found; too few means that this test checks nothing").hasSizeGreaterThan(8);
+        assertThat(wrong).as("test jars required by every build; move them to a profile that -Dmaven.test.skip=true disables," + " as files/filer/pom.xml does").isEmpty();
     }
 }

@@ -87,8 +87,7 @@ class ModuleDependenciesTest {
                 wrong.add(module + " -> " + other + " in " + dependency.getDescription());
             }
         }
-        assertThat(wrong).as("dependencies that are not allowed: move the code to a module that may use both, "
-                + "or turn the dependency around with an interface in the module that is used").isEmpty();
+        assertThat(wrong).as("forbidden dependencies; move the code to a module that may use both, or invert the dependency" + " with an interface in the lower module").isEmpty();
     }
 
     @Test
@@ -108,8 +107,8 @@ class ModuleDependenciesTest {
         Set<String> modules = new TreeSet<>();
         ProgramClasses.ALL.forEach(type -> modules.add(moduleOf(type)));
 
-        assertThat(MAY_USE.keySet()).as("say here and in ARCHITECTURE.md what a new module may use").containsAll(modules);
-        assertThat(modules).as("modules that were found; fewer means that this test looks at nothing").hasSizeGreaterThan(8);
+        assertThat(MAY_USE.keySet()).as("declare a new module's allowed dependencies here and in ARCHITECTURE.md").containsAll(modules);
+        assertThat(modules).as("modules found; too few means that this test checks nothing").hasSizeGreaterThan(8);
     }
 
     @Test
@@ -118,7 +117,7 @@ class ModuleDependenciesTest {
         for (String module : MAY_USE.keySet()) {
             if (!module.equals("wire")) cycles.addAll(PackageCycles.in(ProgramClasses.ALL, "dev.kelpfs." + module));
         }
-        assertThat(cycles).as("packages that depend on each other: one of them holds two subjects").isEmpty();
+        assertThat(cycles).as("cyclic package dependencies; one of the packages has more than one responsibility").isEmpty();
     }
 
     private static String moduleOf(JavaClass type) {

@@ -47,7 +47,7 @@ class SourceTidinessTest {
             int lines = Files.readAllLines(file).size();
             if (lines > MAX_FILE_LINES) tooLong.add(file + " has " + lines + " lines");
         }
-        assertThat(tooLong).as("more than " + MAX_FILE_LINES + " lines hold two subjects: part them").isEmpty();
+        assertThat(tooLong).as("files over " + MAX_FILE_LINES + " lines have more than one responsibility; split them").isEmpty();
     }
 
     @Test
@@ -59,13 +59,13 @@ class SourceTidinessTest {
                 if (lines.get(i).length() > MAX_LINE_CHARS) wide.add(file + ":" + (i + 1));
             }
         }
-        assertThat(wide).as("lines over " + MAX_LINE_CHARS + " characters: break them").isEmpty();
+        assertThat(wide).as("lines over " + MAX_LINE_CHARS + " characters; wrap them").isEmpty();
     }
 
     @Test
     void namesSayWhatIsInside() {
         assertThat(main().stream().filter(file -> EMPTY_NAMES.matcher(file.getFileName().toString()).matches()))
-                .as("name the knowledge instead, as in Crc32c or Ttl")
+                .as("name the class after its concept, such as Crc32c or Ttl")
                 .isEmpty();
     }
 
@@ -78,7 +78,7 @@ class SourceTidinessTest {
                 if (UNFINISHED.matcher(lines.get(i)).find()) found.add(file + ":" + (i + 1) + " " + lines.get(i).strip());
             }
         }
-        assertThat(found).as("finish it, or refuse honestly with a reason").isEmpty();
+        assertThat(found).as("finish the implementation, or reject the operation with a clear reason").isEmpty();
     }
 
     @Test
@@ -87,7 +87,7 @@ class SourceTidinessTest {
         for (Path file : main()) {
             if (!Files.exists(file.resolveSibling("package-info.java"))) missing.add(file.getParent());
         }
-        assertThat(missing).as("add package-info.java: what lives here, where to start, what may be touched").isEmpty();
+        assertThat(missing).as("add a package-info.java that describes the package's contents, entry points and public API").isEmpty();
     }
 
     private static List<Path> main() {

@@ -30,7 +30,7 @@ class TroubleshootingTest {
                     + "/src/main/java/dev/kelpfs/(?!cli/(?!server/|configuration/|mount/)).*\\.java");
     /** Refusals of a wrong request or flag. Who has sent it gets the text, and knows what it was. */
     private static final Pattern TO_THE_SENDER = Pattern.compile("HttpException\\(4(?!09)|IllegalArgumentException|NamespaceException"
-            + "|S3Error\\.|IamError\\.|StepFailedException|WrongArgumentsException|Flag\\.");
+            + "|S3Error\\.|IamError\\.|StepFailedException|InvalidArgumentsException|Flag\\.");
 
     private static final Pattern TOKEN = Pattern.compile("/\\*.*?\\*/|//[^\\n]*|\"\"\".*?\"\"\"|\"([^\"\\\\]*+(?:\\\\.[^\"\\\\]*+)*+)\""
             + "|'(?:\\\\.|[^'\\\\])++'|([;{}])|[^\\s+;{}\"'/]++|/", Pattern.DOTALL);
@@ -72,8 +72,7 @@ class TroubleshootingTest {
         /** A row for the page, as far as it can be known. */
         String row() {
             MatchResult step = steps().findFirst().orElseThrow();
-            return file + ":\n    | `" + text.substring(0, step.start()).strip() + "` | (why this happens) | "
-                    + text.substring(step.start(1)) + " |\n    (if \"" + step.group(1) + "\" begins no step, add it to NO_STEP)";
+            return file + ":\n    | `" + text.substring(0, step.start()).strip() + "` | (cause) | " + text.substring(step.start(1)) + " |\n    (if \"" + step.group(1) + "\" does not start an instruction, add it to NO_STEP)";
         }
     }
 
@@ -124,9 +123,9 @@ class TroubleshootingTest {
     @Test
     void thePageHasEveryMessageWithANextStep() {
         List<Message> steps = MESSAGES.stream().filter(message -> message.isForOperators && message.steps().findAny().isPresent()).toList();
-        assertThat(steps).as("a look at the sources").hasSizeGreaterThan(100);
+        assertThat(steps).as("messages found in the sources").hasSizeGreaterThan(100);
         assertThat(steps.stream().filter(message -> ROWS.stream().noneMatch(message::has)).map(Message::row))
-                .as("add these to " + PAGE.getFileName() + " where people meet them, or some of their words to a row that fits")
+                .as("add these to the relevant section of " + PAGE.getFileName() + ", or add an excerpt to a matching row")
                 .isEmpty();
     }
 
@@ -135,6 +134,6 @@ class TroubleshootingTest {
         List<Message> all = new ArrayList<>(MESSAGES);
         all.add(new Message("weed", Files.readString(SourceTree.ROOT.resolve("weed")), false));
         assertThat(ROWS.stream().filter(words -> !OF_OTHERS.contains(words) && all.stream().noneMatch(message -> message.has(words))))
-                .as("no source has these words any more: change the row as the message was changed, or delete it").isEmpty();
+                .as("these excerpts no longer occur in the sources;" + " update the row to match the message, or delete it").isEmpty();
     }
 }

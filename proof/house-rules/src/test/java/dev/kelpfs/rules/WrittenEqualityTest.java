@@ -41,7 +41,7 @@ class WrittenEqualityTest {
         for (int i = 0; i < parts.length; i++) {
             int[] but = all.clone();
             but[i] = OTHER;
-            assertThat(make(type, but)).as("with another %s", parts[i].getName()).isNotEqualTo(one);
+            assertThat(make(type, but)).as("with a different %s", parts[i].getName()).isNotEqualTo(one);
         }
     }
 

@@ -60,10 +60,10 @@ final class ApacheHttpClient implements RealClient {
     public List<Trial> trials() {
         return List.of(
                 new Trial("forms: strict, extended and legacy", ApacheHttpClient::forms),
-                new Trial("a form of unknown length", ApacheHttpClient::chunkedForm),
+                new Trial("form of unknown length", ApacheHttpClient::chunkedForm),
                 new Trial("PUT of a file, GET, HEAD, DELETE", ApacheHttpClient::lifeOfAFile),
-                new Trial("expect-continue, accepted and refused", ApacheHttpClient::waitsForContinue),
-                new Trial("takes gzip without being asked", ApacheHttpClient::takesGzip),
+                new Trial("expect-continue, accepted and rejected", ApacheHttpClient::waitsForContinue),
+                new Trial("transparent gzip decompression", ApacheHttpClient::takesGzip),
                 new Trial("ranges", ApacheHttpClient::ranges));
     }
 
@@ -133,7 +133,7 @@ final class ApacheHttpClient implements RealClient {
         String text = "the same words again and again ".repeat(1000);
         String url = site.place();
         site.form(url, "words.txt", text.getBytes(StandardCharsets.US_ASCII), "text/plain");
-        assertThat(site.get(url, "Accept-Encoding", "gzip").header("Content-Encoding")).as("it is stored so").isEqualTo("gzip");
+        assertThat(site.get(url, "Accept-Encoding", "gzip").header("Content-Encoding")).as("stored compressed").isEqualTo("gzip");
         try (CloseableHttpClient client = HttpClients.createDefault()) {
             assertThat(execute(client, new HttpGet(url)).body()).asString(StandardCharsets.US_ASCII).isEqualTo(text);
         }

@@ -28,15 +28,15 @@ record AssignEffects(String name, String value, String member, String expected, 
 
     /** Parameters that are tested elsewhere or have no effect. */
     static final Map<String, String> ELSEWHERE = Map.ofEntries(
-            Map.entry("count", "EffectTest uses the last id of several"),
-            Map.entry("writableVolumeCount", "EffectTest counts them"),
-            Map.entry("dataSize", "matters only near the size limit: WritabilityTest of the master"),
-            Map.entry("preallocate", "reserves disk space: StoreTest of the storage"),
-            Map.entry("memoryMapMaxSizeMb", "accepted for SeaweedFS's clients, whose servers ignore it on Linux, too"),
-            Map.entry("pretty", "about the answer only"),
-            Map.entry("detail", "about the answer only"),
-            Map.entry("volumeId", "a question, not a wish"),
-            Map.entry("fileId", "a question"),
-            Map.entry("read", "chooses the token of a lookup: SecurityTest"),
-            Map.entry("garbageThreshold", "HttpAdministrationTest of the master"));
+            Map.entry("count", "EffectTest uses the last of several ids"),
+            Map.entry("writableVolumeCount", "EffectTest counts the volumes"),
+            Map.entry("dataSize", "matters only near the size limit; see the master's WritabilityTest"),
+            Map.entry("preallocate", "reserves disk space; see the storage module's StoreTest"),
+            Map.entry("memoryMapMaxSizeMb", "accepted for SeaweedFS clients; SeaweedFS also ignores it on Linux"),
+            Map.entry("pretty", "affects only the response format"),
+            Map.entry("detail", "affects only the response format"),
+            Map.entry("volumeId", "lookup parameter"),
+            Map.entry("fileId", "lookup parameter"),
+            Map.entry("read", "selects the token type for a lookup; see SecurityTest"),
+            Map.entry("garbageThreshold", "see the master's HttpAdministrationTest"));
 }

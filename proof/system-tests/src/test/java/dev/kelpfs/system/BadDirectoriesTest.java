@@ -54,7 +54,7 @@ class BadDirectoriesTest {
     void aDirectoryWithoutTheRightToWrite(TestDirectory directory) throws Exception {
         Path readOnly = Files.createDirectory(directory.resolve("read-only"));
         Files.setPosixFilePermissions(readOnly, PosixFilePermissions.fromString("r-xr-xr-x"));
-        assumeThat(Files.isWritable(readOnly)).as("this user (root?) may write anywhere").isFalse();
+        assumeThat(Files.isWritable(readOnly)).as("this user (root?) can write anywhere").isFalse();
         refuses(directory, "server", readOnly.toString(), "read-only");
     }
 
@@ -65,7 +65,7 @@ class BadDirectoriesTest {
             byte[] content = new Seed(5).bytes(2000);
             assertThat(http.post(place.url() + "/" + place.id(), "application/octet-stream", content).status()).isEqualTo(201);
             String log = refuses(directory, "volume", first.data().toString(), first.data().toString());
-            assertThat(log).as("who holds it").contains(Long.toString(first.process().pid()));
+            assertThat(log).as("pid of the lock holder").contains(Long.toString(first.process().pid()));
             assertThat(http.get(place.url() + "/" + place.id()).body()).isEqualTo(content);
             assertThat(http.assign(first.master()).id()).isNotEqualTo(place.id());
         }
@@ -105,7 +105,7 @@ class BadDirectoriesTest {
                         "-volume.port=" + second.http());
             };
             String log = fatal(directory, arguments);
-            assertThat(log).as("the message of %s names the place", command).contains(named);
+            assertThat(log).as("the error from %s names the path", command).contains(named);
             return log;
         }
     }
@@ -114,7 +114,7 @@ class BadDirectoriesTest {
         try (ManagedProcess process = ManagedProcess.start(WeedLauncher.plan("refused", directory.path(), arguments))) {
             assertThat(process.awaitExit(LIMIT)).as("exit code of %s\n%s", arguments, process.log().tail()).isEqualTo(FATAL);
             assertThat(process.log().find(FATAL_LINE)).as("a fatal line in\n%s", process.log().tail()).isPresent();
-            assertThat(process.log().find(Pattern.compile("^\\s+at [a-z.]+"))).as("no stack dump").isEmpty();
+            assertThat(process.log().find(Pattern.compile("^\\s+at [a-z.]+"))).as("no stack trace").isEmpty();
             return process.log().tail();
         }
     }

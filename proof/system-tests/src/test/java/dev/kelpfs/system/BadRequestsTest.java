@@ -41,7 +41,7 @@ class BadRequestsTest {
         boolean alive = server.process().isAlive();
         server.close();
         http.close();
-        assertThat(alive).as("the server lives on").isTrue();
+        assertThat(alive).as("the server is still running").isTrue();
     }
 
     @BeforeEach
@@ -64,7 +64,7 @@ class BadRequestsTest {
     void aBadIdIsRefusedInEveryMethod(String id) throws Exception {
         FullResponse read = http.get(server.volume() + "/" + id);
         assertThat(read.status()).as("GET").isEqualTo(400);
-        assertThat(read.text()).contains("the path names no file", "such as /3,01637037d6");
+        assertThat(read.text()).contains("invalid file id in path", "such as /3,01637037d6");
         assertThat(http.head(server.volume() + "/" + id).status()).as("HEAD").isEqualTo(400);
         assertThat(http.post(server.volume() + "/" + id, BINARY, content).status()).as("POST").isEqualTo(400);
         assertThat(http.delete(server.volume() + "/" + id).status()).as("DELETE").isIn(400, 404);
@@ -107,11 +107,11 @@ class BadRequestsTest {
             raw.send(new byte[50_000]);
             if (orderly) raw.finish();
             else raw.abort();
-            if (orderly) assertThat(raw.statusLine()).as("an answer, if any, is no success").doesNotContain(" 20");
+            if (orderly) assertThat(raw.statusLine()).as("any response must not be a success").doesNotContain(" 20");
             raw.close();
         }
         assertThat(http.get(url(next)).status()).isEqualTo(404);
-        assertThat(http.post(url(next), BINARY, content).status()).as("the id is still good").isEqualTo(201);
+        assertThat(http.post(url(next), BINARY, content).status()).as("the id is still usable").isEqualTo(201);
         assertThat(http.get(url(next)).body()).isEqualTo(content);
     }
 
@@ -168,7 +168,7 @@ class BadRequestsTest {
             endless.send("POST /" + next.id() + " HTTP/1.1\r\nHost: x\r\nContent-Type: " + BINARY
                     + "\r\nTransfer-Encoding: chunked\r\n\r\n");
             byte[] chunk = ("10000\r\n" + "x".repeat(0x10000) + "\r\n").getBytes();
-            Await.until("the server answers although the body has not ended", Duration.ofSeconds(30), () -> {
+            Await.until("the server responds before the body ends", Duration.ofSeconds(30), () -> {
                 for (int i = 0; i < 20 && !endless.isAnswered(); i++) endless.send(chunk);
                 return endless.isAnswered();
             });
@@ -217,7 +217,7 @@ class BadRequestsTest {
             raw.send("POST /" + place.id() + " HTTP/1.1\r\nHost: x\r\nContent-Length: 10\r\n\r\n");
             raw.abort();
         }
-        Await.until("the server answers as before", Duration.ofSeconds(30),
+        Await.until("the server still responds", Duration.ofSeconds(30),
                 () -> http.get(server.volume() + "/healthz").status() == 200);
     }
 

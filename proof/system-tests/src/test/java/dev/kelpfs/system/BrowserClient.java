@@ -26,7 +26,7 @@ final class BrowserClient implements RealClient {
 
     @Override
     public Optional<String> missing() {
-        return browser().isPresent() ? Optional.empty() : Optional.of("no Chromium is installed (Debian: chromium)");
+        return browser().isPresent() ? Optional.empty() : Optional.of("Chromium is not installed (Debian: chromium)");
     }
 
     @Override
@@ -39,11 +39,11 @@ final class BrowserClient implements RealClient {
     @Override
     public List<Trial> trials() {
         return List.of(
-                new Trial("a form with a file, sent by its button", BrowserClient::form),
+                new Trial("submits a form with a file", BrowserClient::form),
                 new Trial("fetch() with FormData, from another origin", BrowserClient::fetchFromElsewhere),
-                new Trial("shows a page, a style, a script and pictures", BrowserClient::page),
-                new Trial("a picture made smaller, an SVG and a data range", BrowserClient::pictures),
-                new Trial("asks again with the tag, and reads from its cache", BrowserClient::asksAgain));
+                new Trial("loads a page, stylesheet, script and images", BrowserClient::page),
+                new Trial("resized image, SVG and range request", BrowserClient::pictures),
+                new Trial("revalidates by ETag and reads from cache", BrowserClient::asksAgain));
     }
 
     private static Optional<String> browser() {
@@ -69,7 +69,7 @@ final class BrowserClient implements RealClient {
         String page = page(site, "<form method=post enctype=multipart/form-data action=\"" + target + "\">"
                 + "<input name=title value=\"A day\"><input type=file id=file name=file><button id=send>Send</button></form>"
                 + "<script>" + CHOSEN + "document.getElementById('send').click();</script>");
-        assertThat(dom(site, page)).as("the answer is shown").contains("\"name\":\"a ä b.txt\"", "\"size\":15");
+        assertThat(dom(site, page)).as("the response is displayed").contains("\"name\":\"a ä b.txt\"", "\"size\":15");
         FullResponse answer = site.stored(target, "what was chosen".getBytes(StandardCharsets.US_ASCII));
         assertThat(answer.header("Content-Type")).startsWith("text/plain");
     }
@@ -128,7 +128,7 @@ final class BrowserClient implements RealClient {
                   const entries = performance.getEntriesByName("%1$s");
                   document.getElementById("out").textContent = again + " " + entries.length + " " + (entries[1].transferSize < 301);
                 })()</script>""".formatted(file));
-        assertThat(dom(site, page)).as("the second time only a head travels").contains(">words 2 true<");
+        assertThat(dom(site, page)).as("the second response has no body").contains(">words 2 true<");
     }
 
     private static String picture(ClientSite site, int width, int height) throws Exception {

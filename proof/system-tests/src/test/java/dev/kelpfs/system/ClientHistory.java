@@ -120,7 +120,7 @@ final class ClientHistory {
         FileId id = place.get().id();
         Written file = new Written(id, place.get().url(), new Seed(random.nextLong()));
         FullResponse answer = http.post(file.server + "/" + id, "application/octet-stream", bytes(file.content));
-        if (answer.status() == 404) wrong.add("a server was named for a volume that it does not have: " + id + ": " + answer);
+        if (answer.status() == 404) wrong.add("assigned to a server that does not have the volume: " + id + ": " + answer);
         if (answer.status() != 201) return;
         written.add(file);
         acknowledged.incrementAndGet();
@@ -141,19 +141,19 @@ final class ClientHistory {
 
     private void saw(HttpFiles.Place place, String collection) {
         FileId id = place.id();
-        if (!keys.add(id.key().bits())) wrong.add("the key of " + id + " was given out twice");
+        if (!keys.add(id.key().bits())) wrong.add("the key of " + id + " was assigned twice");
         Volume meant = new Volume(place.url(), collection);
         Volume before = volumes.putIfAbsent(id.volume(), meant);
-        if (before != null && !before.equals(meant)) wrong.add("volume id " + id.volume() + " means " + before + " and " + meant);
+        if (before != null && !before.equals(meant)) wrong.add("volume id " + id.volume() + " refers to both " + before + " and " + meant);
     }
 
     private void lookUp(Written file, SplittableRandom random) throws IOException, InterruptedException {
         String master = any(random);
         FullResponse found = http.get(lookup(master, file.id));
-        String of = "lookup of the volume of " + file.id + " at " + file.server + " through " + master + ": ";
+        String of = "volume lookup for " + file.id + " on " + file.server + " via " + master + ": ";
         switch (found.status()) {
             case 200 -> {
-                if (!isNamed(file, found)) wrong.add(of + "other servers: " + found.text());
+                if (!isNamed(file, found)) wrong.add(of + "wrong servers: " + found.text());
             }
             case 503 -> expectFoundSoon(file, found);
             default -> wrong.add(of + found);
@@ -164,7 +164,7 @@ final class ClientHistory {
     private void readBack(Written file) throws IOException, InterruptedException {
         FullResponse answer = http.get(file.server + "/" + file.id);
         boolean same = answer.status() == 200 && Arrays.equals(answer.body(), bytes(file.content));
-        if (!same && answer.status() != 503) wrong.add(file.id + " was acknowledged by " + file.server + ", which says now: " + answer);
+        if (!same && answer.status() != 503) wrong.add(file.id + " was acknowledged by " + file.server + ", which now returns: " + answer);
     }
 
     /**

@@ -46,7 +46,7 @@ final class ClientSite {
 
     /** A URL for several new files; the others have the suffixes {@code _1} and so on. */
     String places(int count) throws InterruptedException {
-        HttpFiles.Place place = Await.value("a place is assigned", Duration.ofSeconds(60),
+        HttpFiles.Place place = Await.value("a file id is assigned", Duration.ofSeconds(60),
                 () -> http.tryAssign(server.master(), "?count=" + count));
         return "http://" + place.url() + "/" + place.id();
     }
@@ -103,7 +103,7 @@ final class ClientSite {
                 .redirectInput(new File("/dev/null")).redirectError(errors).start();
         try {
             String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)).as("%s ends", command).isTrue();
+            assertThat(process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)).as("%s exits", command).isTrue();
             assertThat(process.exitValue()).as("%s printed %s and %s", command, out, Files.readString(errors.toPath()))
                     .isEqualTo(exitCode);
             return out;

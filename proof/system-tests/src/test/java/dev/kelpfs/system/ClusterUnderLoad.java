@@ -34,7 +34,7 @@ final class ClusterUnderLoad {
         try {
             made.cluster.startAll();
             made.history.start(CLIENTS, seed);
-            made.history.expectMoreWrites("the cluster is founded and files are written");
+            made.history.expectMoreWrites("the cluster is bootstrapped and writes succeed");
             made.cluster.awaitWhole();
             return made;
         } catch (Exception | AssertionError failed) {
@@ -55,7 +55,7 @@ final class ClusterUnderLoad {
         try {
             nothingWentWrong();
             assertThat(history.lost(http)).isEmpty();
-            System.out.println(history.acknowledged() + " writes were acknowledged, and all are there");
+            System.out.println(history.acknowledged() + " writes were acknowledged and none were lost");
         } finally {
             shutDown();
         }

@@ -29,7 +29,7 @@ final class CurlClient implements RealClient {
     public Optional<String> missing() {
         // Older ones do not know this option, and say nothing else.
         return ClientSite.says("curl ", "curl", "--fail-with-body", "-V") ? Optional.empty()
-                : Optional.of("no curl 7.76 or later is installed (Debian: curl)");
+                : Optional.of("curl 7.76 or later is not installed (Debian: curl)");
     }
 
     @Override
@@ -41,27 +41,27 @@ final class CurlClient implements RealClient {
     @Override
     public List<Trial> trials() {
         return List.of(
-                new Trial("-F file=@: a form, name kept", site -> form(site, 200_000)),
-                new Trial("-F file=@: a large form", site -> form(site, LARGE)),
+                new Trial("-F file=@: form, preserves the name", site -> form(site, 200_000)),
+                new Trial("-F file=@: large form", site -> form(site, LARGE)),
                 new Trial("-F with type= and filename=", CurlClient::namedForm),
                 new Trial("-F with other fields around the file", CurlClient::fields),
-                new Trial("-F file=@-: a form from a pipe", CurlClient::formFromPipe),
-                new Trial("-F with a part that is gzip", CurlClient::gzipPart),
+                new Trial("-F file=@-: form from a pipe", CurlClient::formFromPipe),
+                new Trial("-F with a gzip-encoded part", CurlClient::gzipPart),
                 new Trial("-T file: PUT", site -> put(site, 200_000)),
                 new Trial("-T file: PUT, large, waits for 100", site -> put(site, LARGE)),
                 new Trial("-T -: chunked from a pipe", CurlClient::chunked),
-                new Trial("--data-binary: POST as it is", CurlClient::post),
+                new Trial("--data-binary: raw POST", CurlClient::post),
                 new Trial("--data-binary without a type", CurlClient::postWithoutType),
                 new Trial("Content-Encoding: gzip", CurlClient::gzip),
-                new Trial("an empty file", CurlClient::empty),
+                new Trial("empty file", CurlClient::empty),
                 new Trial("--compressed", CurlClient::compressed),
                 new Trial("-r: ranges, -I: head", CurlClient::ranges),
                 new Trial("-C -: resumes a download", CurlClient::resumes),
-                new Trial("-z and --etag-compare: asks for changes", CurlClient::conditional),
-                new Trial("-L: through the master", CurlClient::redirected),
+                new Trial("-z and --etag-compare: conditional GET", CurlClient::conditional),
+                new Trial("-L: redirect from the master", CurlClient::redirected),
                 new Trial("--http2 and --http1.0", CurlClient::otherVersions),
                 new Trial("four files over one connection", CurlClient::keepsAlive),
-                new Trial("-Z: 50 uploads at once", CurlClient::parallel),
+                new Trial("-Z: 50 concurrent uploads", CurlClient::parallel),
                 new Trial("-X DELETE", CurlClient::delete));
     }
 
@@ -199,7 +199,7 @@ final class CurlClient implements RealClient {
         curl(site, "-T", site.write("other", new byte[LARGE]).toString(), url);
         String code = curl(site, "-C", "-", "-H", "If-Range: \"" + 12345678 + "\"", "-o", site.target().toString(),
                 "-w", "%{http_code}", url);
-        assertThat(code).as("an overwritten file comes whole to those who say what they had").isEqualTo("200");
+        assertThat(code).as("a stale If-Range returns the whole file").isEqualTo("200");
     }
 
     private static void conditional(ClientSite site) throws Exception {

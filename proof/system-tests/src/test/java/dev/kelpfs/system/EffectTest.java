@@ -113,7 +113,7 @@ class EffectTest {
             assertThat(answer.status()).as("%s %s: %s", way, draft.query, answer).isEqualTo(201);
             return new Sent(way, options, draft, FileId.parse(answer.json().path("fid").asString()));
         }
-        HttpFiles.Place place = Await.value("a place", VolumeCluster.LIMIT, () -> CLUSTER.tryAssign("001"));
+        HttpFiles.Place place = Await.value("a file id is assigned", VolumeCluster.LIMIT, () -> CLUSTER.tryAssign("001"));
         // The same content with other metadata is another file.
         assertThat(HTTP.postForm(place.url() + "/" + place.id(), "first.txt", "text/plain", draft.sent).status()).isEqualTo(201);
         String server = way == Way.TO_A_SERVER_WITHOUT_THE_VOLUME ? outside.address() : place.url();
@@ -157,7 +157,7 @@ class EffectTest {
 
     @Test
     void whatAReadCarriesTakesEffect() throws Exception {
-        HttpFiles.Place place = Await.value("a place", VolumeCluster.LIMIT, () -> CLUSTER.tryAssign("000"));
+        HttpFiles.Place place = Await.value("a file id is assigned", VolumeCluster.LIMIT, () -> CLUSTER.tryAssign("000"));
         String url = place.url() + "/" + place.id();
         byte[] text = "0123456789".repeat(2000).getBytes(StandardCharsets.US_ASCII);
         assertThat(HTTP.postForm(url + "?ts=1700000000", "page.txt", "text/plain", text).status()).isEqualTo(201);
@@ -194,7 +194,7 @@ class EffectTest {
         SoftAssertions softly = new SoftAssertions();
         for (AssignEffects effect : AssignEffects.TABLE) {
             String value = effect.value().equals("outside") ? outside.address() : effect.value();
-            HttpFiles.Place place = Await.value("a place for " + effect.name(), VolumeCluster.LIMIT, () ->
+            HttpFiles.Place place = Await.value("a file id is assigned for " + effect.name(), VolumeCluster.LIMIT, () ->
                     HTTP.tryAssign(CLUSTER.master(), "?" + effect.name() + "=" + value));
             if (effect.member().isEmpty()) {
                 softly.assertThat(place.url()).as(effect.name()).isEqualTo(outside.address());
@@ -208,12 +208,12 @@ class EffectTest {
             FullResponse refused = HTTP.get(CLUSTER.master() + "/dir/assign?" + number + "=many");
             softly.assertThat(refused.status()).as("%s: %s", number, refused).isEqualTo(406);
         }
-        HttpFiles.Place several = Await.value("three ids", VolumeCluster.LIMIT, () -> HTTP.tryAssign(CLUSTER.master(), "?count=3"));
+        HttpFiles.Place several = Await.value("three ids are assigned", VolumeCluster.LIMIT, () -> HTTP.tryAssign(CLUSTER.master(), "?count=3"));
         softly.assertThat(HTTP.post(several.url() + "/" + several.id() + "_2", "a/b", new byte[] {1}).status()).isEqualTo(201);
         softly.assertThat(HTTP.post(several.url() + "/" + several.id() + "_10000", "a/b", new byte[] {1}).status()).isEqualTo(400);
         Await.value("many", VolumeCluster.LIMIT, () -> HTTP.tryAssign(CLUSTER.master(), "?collection=many&writableVolumeCount=5"));
         softly.assertAll();
-        Await.until("there are five volumes", VolumeCluster.LIMIT, () -> {
+        Await.until("five volumes exist", VolumeCluster.LIMIT, () -> {
             int volumes = 0;
             for (VolumeCluster.Server server : List.of(near, far, outside)) {
                 for (JsonNode volume : HTTP.get(server.address() + "/status").json().path("Volumes")) {
@@ -225,7 +225,7 @@ class EffectTest {
     }
 
     private static JsonNode volume(HttpFiles.Place place) throws InterruptedException {
-        return Await.value("its server shows the volume", VolumeCluster.LIMIT, () -> {
+        return Await.value("the server lists the volume", VolumeCluster.LIMIT, () -> {
             for (JsonNode volume : HTTP.get(place.url() + "/status").json().path("Volumes")) {
                 if (volume.path("Id").asString().equals(place.id().volume().toString())) return Optional.of(volume);
             }
@@ -272,13 +272,13 @@ class EffectTest {
                 }
             }
         }
-        assertThat(missing).as("parameters that are in no table").isEmpty();
+        assertThat(missing).as("parameters missing from the tables").isEmpty();
         try (Stream<Path> files = Files.walk(Path.of("../../files/filer/src/main/java/dev/kelpfs/filer/http"))) {
             for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
                 for (Matcher found = FILER_PARAMETER.matcher(Files.readString(file)); found.find(); ) missing.add(found.group(1));
             }
         }
         missing.removeAll(FilerUploads.names());
-        assertThat(missing).as("parameters of the filer that are in no table").isEmpty();
+        assertThat(missing).as("filer parameters missing from the tables").isEmpty();
     }
 }

@@ -29,7 +29,7 @@ record EndedTool(int code, String out, String err) {
             EndedTool ended = run.end();
             if (ended.code == 0) return Optional.of(ended);
             // An earlier attempt may have removed it, although it reported a failure.
-            if (line.startsWith("cluster.raft.remove") && ended.err.contains(" is no member; ")) return Optional.of(ended);
+            if (line.startsWith("cluster.raft.remove") && ended.err.contains(" is not a member; ")) return Optional.of(ended);
             throw new IOException(ended.toString());
         });
     }
@@ -57,8 +57,7 @@ record EndedTool(int code, String out, String err) {
         Process process = builder.start();
         if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
             process.destroyForcibly();
-            throw new AssertionError("weed " + String.join(" ", arguments) + " did not end within " + LIMIT_SECONDS + " s; it printed "
-                    + Files.readString(err));
+            throw new AssertionError("weed " + String.join(" ", arguments) + " did not exit within " + LIMIT_SECONDS + " s; stderr: " + Files.readString(err));
         }
         return new EndedTool(process.exitValue(), Files.readString(out), Files.readString(err));
     }

@@ -49,7 +49,7 @@ class ErasureCodingTest {
             String next = isEncoded ? "lock; unlock" : "lock; ec.encode -volumeId=" + volume;
             Await.until("another shell encodes it", Await.LONGEST,
                     () -> EndedTool.run(directory, next, "shell", "-master=" + cluster.master()).code() == 0);
-            assertThat(list(servers, volume + ".dat")).as("the plain volume").isEmpty();
+            assertThat(list(servers, volume + ".dat")).as("the original volume").isEmpty();
             assertThat(list(servers, volume + ".ec[0-9]+")).hasSize(14);
             for (VolumeCluster.Server server : servers) {
                 assertThat(list(List.of(server), volume + ".ec[0-9]+")).as(server.address()).hasSizeLessThanOrEqualTo(4);
@@ -62,7 +62,7 @@ class ErasureCodingTest {
                 assertThat(server.process().stop(VolumeCluster.LIMIT)).isZero();
                 server.start();
             }
-            Await.until("the master knows the ten shards that are left", Await.LONGEST, () -> shards(directory, cluster) == 10);
+            Await.until("the master lists the ten remaining shards", Await.LONGEST, () -> shards(directory, cluster) == 10);
             assertAllReadable(http, servers, files);
 
             shell(directory, cluster, "lock; ec.rebuild -apply");
@@ -88,13 +88,13 @@ class ErasureCodingTest {
         int lost = list(List.of(dead), SHARDS).size();
         assertThat(lost).isBetween(1, 4);
         dead.process().kill();
-        Await.until("the master misses the shards of the dead server", Await.LONGEST, () -> shards(directory, cluster) == 14 - lost);
+        Await.until("the master drops the dead server's shards", Await.LONGEST, () -> shards(directory, cluster) == 14 - lost);
         assertAllReadable(http, others, files);
         shell(directory, cluster, "lock; ec.rebuild -apply");
         assertThat(list(others, SHARDS)).hasSize(14);
 
         dead.start();
-        Await.until("the master knows the shards that are there twice", Await.LONGEST, () -> shards(directory, cluster) == 14 + lost);
+        Await.until("the master lists the duplicate shards", Await.LONGEST, () -> shards(directory, cluster) == 14 + lost);
         shell(directory, cluster, "lock; ec.balance -apply");
         assertThat(list(servers, SHARDS)).extracting(Path::getFileName).hasSize(14).doesNotHaveDuplicates();
         assertAllReadable(http, servers, files);
@@ -118,7 +118,7 @@ class ErasureCodingTest {
             } finally {
                 done.set(true);
             }
-            assertThat(reading.get()).as("times that all files were read meanwhile").isPositive();
+            assertThat(reading.get()).as("read passes during the rebalance").isPositive();
         }
         assertThat(list(servers, SHARDS)).extracting(Path::getFileName).hasSize(14).doesNotHaveDuplicates();
         assertThat(list(servers.subList(old.size(), servers.size()), SHARDS)).isNotEmpty();
@@ -137,12 +137,12 @@ class ErasureCodingTest {
             line.write("lock; ec.encode -volumeId=" + volume + "\n");
             line.flush();
             // The second wait looks often again: the encoding ends a moment later.
-            Await.until("shards are made", Await.LONGEST, () -> holders(servers, volume) > 0);
+            Await.until("shards are created", Await.LONGEST, () -> holders(servers, volume) > 0);
             Await.until("shards are on two servers", Await.LONGEST, () -> holders(servers, volume) > 1);
             shell.destroyForcibly().waitFor();
         }
         boolean isEncoded = list(servers, volume + ".dat").isEmpty();
-        if (isEncoded) assertThat(list(servers, volume + ".ec[0-9]+")).as("shards, as the plain volume is gone").hasSize(14);
+        if (isEncoded) assertThat(list(servers, volume + ".ec[0-9]+")).as("shards, since the original volume is gone").hasSize(14);
         return isEncoded;
     }
 
@@ -157,7 +157,7 @@ class ErasureCodingTest {
 
     /** Files of one volume, by their ids. */
     private Map<String, byte[]> store(HttpFiles http, VolumeCluster cluster) throws Exception {
-        HttpFiles.Place place = Await.value("a volume", Await.LONGEST, () -> http.tryAssign(cluster.master(), "?count=" + FILES));
+        HttpFiles.Place place = Await.value("file ids are assigned", Await.LONGEST, () -> http.tryAssign(cluster.master(), "?count=" + FILES));
         Map<String, byte[]> files = new HashMap<>();
         for (int i = 0; i < FILES; i++) {
             String id = place.id() + (i == 0 ? "" : "_" + i);

@@ -59,7 +59,7 @@ final class EventReceiver implements AutoCloseable {
 
     /** The objects had one byte more each time, and then they were deleted. What came twice is left out. */
     void requireAllInOrder(int last) throws InterruptedException {
-        Await.until("the deletion is told", Await.LONGEST, () -> events.stream().anyMatch(event -> event.contains("ObjectRemoved:Delete")));
+        Await.until("the delete event is received", Await.LONGEST, () -> events.stream().anyMatch(event -> event.contains("ObjectRemoved:Delete")));
         assertThat(events.getFirst()).contains("s3:TestEvent");
         List<Integer> sizes = events.stream().filter(event -> event.contains("ObjectCreated:Put"))
                 .map(event -> Integer.valueOf(event.replaceAll("(?s).*\"size\":(\\d+).*", "$1"))).distinct().toList();

@@ -55,17 +55,17 @@ class FailoverTest {
     @Test
     @Order(1)
     void threeMastersFormAClusterAndEachServesAllRequests() throws Exception {
-        history.expectMoreWrites("the cluster is founded and files are written");
+        history.expectMoreWrites("the cluster is bootstrapped and writes succeed");
         for (int i = 0; i < cluster.size(); i++) {
             String master = cluster.master(i);
-            Await.until("all know the leader", MasterCluster.LIMIT, () -> http.get(master + "/readyz").status() == 200);
+            Await.until("the master knows the leader", MasterCluster.LIMIT, () -> http.get(master + "/readyz").status() == 200);
             HttpFiles.Place place = http.assign(master);
             awaitStatus(200, master + "/dir/lookup?volumeId=" + place.id().volume());
             awaitStatus(404, master + "/dir/lookup?volumeId=4000");
-            Await.until("it shows the tree", MasterCluster.LIMIT,
+            Await.until("the master reports the topology", MasterCluster.LIMIT,
                     () -> http.get(master + "/dir/status").json().at("/Topology/DataCenters").size() == 1);
         }
-        Await.until("all name the same leader", MasterCluster.LIMIT, () -> {
+        Await.until("all masters report the same leader", MasterCluster.LIMIT, () -> {
             Set<String> leaders = new HashSet<>();
             for (String master : cluster.masters()) {
                 leaders.add(http.get(master + "/cluster/status").json().path("Leader").asString(""));
@@ -79,7 +79,7 @@ class FailoverTest {
     void aKilledLeaderIsReplacedAndRejoins() throws Exception {
         int leader = cluster.awaitLeader();
         cluster.process(leader).kill();
-        history.expectMoreWrites("another master leads");
+        history.expectMoreWrites("a new leader is elected");
         assertThat(cluster.awaitLeader()).isNotEqualTo(leader);
         cluster.start(leader);
         allAreWell();
@@ -91,11 +91,11 @@ class FailoverTest {
         int leader = cluster.awaitLeader();
         cluster.process(leader).signal(Signal.STOP);
         try {
-            history.expectMoreWrites("another master leads");
+            history.expectMoreWrites("a new leader is elected");
         } finally {
             cluster.process(leader).signal(Signal.CONT);
         }
-        Await.until("the one that was paused follows", MasterCluster.LIMIT, () ->
+        Await.until("the paused master steps down", MasterCluster.LIMIT, () ->
                 !http.get(cluster.master(leader) + "/cluster/status").json().path("IsLeader").asBoolean(false));
         allAreWell();
     }
@@ -106,10 +106,10 @@ class FailoverTest {
         int leader = cluster.awaitLeader();
         ManagedProcess process = cluster.process(leader);
         process.signal(Signal.TERM);
-        Await.until("another master leads", MasterCluster.LIMIT, () -> cluster.leader().filter(other -> other != leader).isPresent());
-        history.expectMoreWrites("another master leads");
+        Await.until("a new leader is elected", MasterCluster.LIMIT, () -> cluster.leader().filter(other -> other != leader).isPresent());
+        history.expectMoreWrites("a new leader is elected");
         // Its volume server still serves clients for {@code preStopSeconds}.
-        assertThat(process.isAlive()).as("the process that was told to stop lives on").isTrue();
+        assertThat(process.isAlive()).as("the stopping process is still running").isTrue();
         process.kill();
         cluster.start(leader);
         allAreWell();
@@ -120,7 +120,7 @@ class FailoverTest {
     void allMastersRecoverAfterAKill() throws Exception {
         for (int i = 0; i < cluster.size(); i++) cluster.process(i).kill();
         cluster.startAll();
-        history.expectMoreWrites("the cluster is back");
+        history.expectMoreWrites("the cluster recovers");
         allAreWell();
         history.end();
         assertThat(history.wrong()).isEmpty();
@@ -139,8 +139,8 @@ class FailoverTest {
             List<String> servers = List.of(cluster.volume(0), cluster.volume(1), cluster.volume(2));
             Await.until(master + " knows the leader and all servers", MasterCluster.LIMIT, () -> {
                 String page = http.get(master + "/").text();
-                return servers.stream().allMatch(page::contains) && !page.contains("presumed") && !page.contains("reachable")
-                        && !page.contains("that are down");
+                return servers.stream().allMatch(page::contains) && !page.contains("presumed") && !page.contains("reachable, but")
+                        && !page.contains("Offline volume servers");
             });
         }
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(TestDirectories.class)
 @EnabledIfSystemProperty(named = FaultSoakTest.ROUNDS, matches = "[1-9][0-9]*",
-        disabledReason = "a soak of many minutes; most of its faults are tested once elsewhere")
+        disabledReason = "soak test that takes many minutes; most of its faults are covered by other tests")
 class FaultSoakTest {
     static final String ROUNDS = "kelp.soak.rounds";
 

@@ -60,10 +60,10 @@ record FilerEffects(String name, List<Option> options) {
                 query("replication", "001", stored -> stored.ofVolume("/ReplicaPlacement/node", "1")),
                 query("disk", "hdd", stored -> stored.ofVolume("/DiskType", "")),
                 query("dataCenter", "DefaultDataCenter", stored -> stored.ofVolume("/ReadOnly", "false")),
-                query("rack", "r1", stored -> stored.servers.contains(elsewhere) ? "it is on another rack" : ""),
+                query("rack", "r1", stored -> stored.servers.contains(elsewhere) ? "stored in another rack" : ""),
                 query("dataNode", server, stored ->
-                        stored.volume.isEmpty() || stored.servers.contains(server) ? "" : "it is at " + stored.servers),
-                query("saveInside", "true", stored -> stored.volume.isEmpty() ? "" : "its data is in a volume"),
+                        stored.volume.isEmpty() || stored.servers.contains(server) ? "" : "stored on " + stored.servers),
+                query("saveInside", "true", stored -> stored.volume.isEmpty() ? "" : "not stored inline"),
                 // Only a loss of power shows it.
                 query("fsync", "true", stored -> ""),
                 header("Content-Disposition", "attachment; filename=\"x.txt\""),
@@ -85,23 +85,23 @@ record FilerEffects(String name, List<Option> options) {
     static final Map<String, String> ELSEWHERE = Map.ofEntries(
             Map.entry("maxMB", "EffectTest counts the chunks"),
             Map.entry("op", "EffectTest appends"),
-            Map.entry("offset", "EffectTest writes over a part"),
-            Map.entry("overwrite", "RequestOptionsTest of the filer"),
+            Map.entry("offset", "EffectTest overwrites a range"),
+            Map.entry("overwrite", "see the filer's RequestOptionsTest"),
             Map.entry("skipCheckParentDir", "RequestOptionsTest"),
-            Map.entry("filename", "no parameter, but a key of Upload-Metadata in resumable uploads"),
+            Map.entry("filename", "not a parameter, but an Upload-Metadata key in resumable uploads"),
             Map.entry("recursive", "RequestOptionsTest"),
             Map.entry("skipChunkDeletion", "RequestOptionsTest"),
             Map.entry("dataOnly", "RequestOptionsTest"),
-            Map.entry("copy.src", "move-copy-delete.json of the filer; so are those below"),
-            Map.entry("copy.dst", "as copy.src"),
-            Map.entry("copy.requestId", "as copy.src"),
+            Map.entry("copy.src", "see the filer's move-copy-delete.json, which also covers the following"),
+            Map.entry("copy.dst", "see copy.src"),
+            Map.entry("copy.requestId", "see copy.src"),
             Map.entry("metadata", "EffectTest reads entries with it"),
-            Map.entry("resolveManifest", "chunks-and-etags.json of the filer"),
-            Map.entry("limit", "listing.json of the filer"),
+            Map.entry("resolveManifest", "see the filer's chunks-and-etags.json"),
+            Map.entry("limit", "see the filer's listing.json"),
             Map.entry("lastFileName", "listing.json"),
             Map.entry("namePattern", "listing.json"),
             Map.entry("namePatternExclude", "listing.json"),
-            Map.entry("pretty", "about the form of the answer only: listing.json"));
+            Map.entry("pretty", "affects only the response format; see listing.json"));
 
     private static FilerEffects query(String name, String value, Effect effect) {
         return new FilerEffects(name, List.of(Option.NONE, new Option(draft -> draft.query.put(name, value), effect)));

@@ -47,7 +47,7 @@ class FilerKillTest {
             for (FilerUser user : users) user.findsItsFiles();
 
             String master = "-master=" + server.master();
-            Await.until("unneeded data is deleted", WeedServer.START_LIMIT, () -> EndedTool.run(
+            Await.until("orphaned data is deleted", WeedServer.START_LIMIT, () -> EndedTool.run(
                     directory, "volume.fsck -cutoffTimeAgo=0s", "shell", master).out().contains("no orphan data"));
             EndedTool missing = EndedTool.run(directory, "volume.fsck -findMissingChunksInFiler", "shell", master);
             assertThat(missing.code()).as(missing.toString()).isZero();

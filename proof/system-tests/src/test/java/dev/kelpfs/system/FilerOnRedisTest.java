@@ -47,11 +47,11 @@ class FilerOnRedisTest {
             try (PortPair ports = PortPair.reserve(); ManagedProcess second = ManagedProcess.start(WeedLauncher.plan(
                     "second", directory.path(), List.of(
                             "filer", "-ip=127.0.0.1", "-port=" + ports.http(), "-master=" + server.master())))) {
-                second.awaitLine(Pattern.compile("serves as soon as it can.*" + redis.address()), WeedServer.START_LIMIT);
-                second.awaitUntil("its ports lead to the first filer", WeedServer.START_LIMIT, () ->
+                second.awaitLine(Pattern.compile("is on standby and will start serving when possible.*" + redis.address()), WeedServer.START_LIMIT);
+                second.awaitUntil("the standby forwards to the first filer", WeedServer.START_LIMIT, () ->
                         files.get("127.0.0.1:" + ports.http() + "/c/f1").text().equals("content 1"));
                 server.process().kill();
-                second.awaitUntil("it has taken over", WeedServer.START_LIMIT, () ->
+                second.awaitUntil("the standby has taken over", WeedServer.START_LIMIT, () ->
                         files.get("127.0.0.1:" + ports.http() + "/c/f1?metadata=true").status() == 200);
             }
             server.start();
@@ -65,7 +65,7 @@ class FilerOnRedisTest {
             assertThat(health.statusCode()).isEqualTo(503);
             assertThat(health.body()).contains(redis.address());
             redis.killAndStart();
-            Await.until("the filer is well again", Duration.ofSeconds(30), () -> files.get(server.filer() + "/healthz").status() == 200);
+            Await.until("the filer is healthy again", Duration.ofSeconds(30), () -> files.get(server.filer() + "/healthz").status() == 200);
             requireFiles(http, filer);
         }
     }

@@ -60,7 +60,7 @@ class FilerOutageTest {
         assertThat(full.text()).contains("-max");
 
         startVolume(directory, 2);
-        Await.until("there is room again", LIMIT, () -> put("/kept", BodyPublishers.ofByteArray(CONTENT)).status() == 201);
+        Await.until("space is available again", LIMIT, () -> put("/kept", BodyPublishers.ofByteArray(CONTENT)).status() == 201);
         // The new process has never used the volume of that file.
         filer.close();
         startFiler(directory);
@@ -72,8 +72,8 @@ class FilerOutageTest {
         assertThat(http.get(address(3) + "/cut").status()).isEqualTo(404);
 
         startMaster(directory);
-        Await.until("files are stored again", LIMIT, () -> put("/later", BodyPublishers.ofByteArray(CONTENT)).status() == 201);
-        Await.until("the data of the failed upload is deleted", LIMIT, () -> EndedTool.run(
+        Await.until("writes succeed again", LIMIT, () -> put("/later", BodyPublishers.ofByteArray(CONTENT)).status() == 201);
+        Await.until("the failed upload's data is deleted", LIMIT, () -> EndedTool.run(
                 directory, "volume.fsck -cutoffTimeAgo=0s", "shell", "-master=" + address(0)).out().contains("no orphan data"));
     }
 
@@ -88,7 +88,7 @@ class FilerOutageTest {
 
         @Override
         public int read() {
-            throw new UnsupportedOperationException("only blocks are read");
+            throw new UnsupportedOperationException("only bulk reads are supported");
         }
 
         @Override
@@ -96,7 +96,7 @@ class FilerOutageTest {
             try {
                 if (master.isAlive() && content.available() < LARGE / 2) master.kill();
             } catch (InterruptedException interrupted) {
-                throw new InterruptedIOException("the upload was interrupted");
+                throw new InterruptedIOException("upload interrupted");
             }
             return content.read(buffer, from, length);
         }
@@ -125,7 +125,7 @@ class FilerOutageTest {
         ManagedProcess process = ManagedProcess.start(WeedLauncher.plan(command + "-" + number, directory.path(), arguments));
         processes.add(process);
         String well = address(number) + (number == 0 ? "/cluster/healthz" : "/healthz");
-        process.awaitUntil("it is well", LIMIT, () -> http.get(well).status() == 200);
+        process.awaitUntil("the server is healthy", LIMIT, () -> http.get(well).status() == 200);
         return process;
     }
 

@@ -79,7 +79,7 @@ final class FilerUploads {
         for (Sent sent : all) {
             FullResponse answer = http.get(filer + sent.path);
             softly.assertThat(answer.body()).as(describe(sent)).isEqualTo(sent.draft.sent);
-            softly.assertThat(answer.header("Seaweed-Old")).as("a header of the replaced file").isEmpty();
+            softly.assertThat(answer.header("Seaweed-Old")).as("header from the overwritten file").isEmpty();
             JsonNode entry = http.get(filer + sent.path + "?metadata=true").json();
             List<JsonNode> found = new ArrayList<>();
             List<String> holders = new ArrayList<>();
@@ -101,7 +101,7 @@ final class FilerUploads {
                 holders.add(server);
             }
         }
-        assertThat(holders).as("the master says %s for %s", cluster.locations(chunk.volume()), chunk).isNotEmpty();
+        assertThat(holders).as("the master reports %s for %s", cluster.locations(chunk.volume()), chunk).isNotEmpty();
     }
 
     private String describe(Sent sent) {

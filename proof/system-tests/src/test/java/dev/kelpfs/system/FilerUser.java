@@ -72,17 +72,17 @@ final class FilerUser {
         files.forEach((path, content) -> next.put(path.startsWith(from + "/") ? to + path.substring(from.length()) : path, content));
         // Known before the answer, so that the next operations use the name that is true after a crash; missing directories are made.
         directories[directory] = to;
-        if (!tree.move(from, to)) throw new AssertionError(from + " could not be renamed to " + to);
+        if (!tree.move(from, to)) throw new AssertionError("failed to rename " + from + " to " + to);
     }
 
     /** Fails unless the directory is as before or after the last operation. */
     void findsItsFiles() throws InterruptedException {
         // After a start, a volume server may not be known for a moment. That is an error, and no missing file.
-        Map<String, String> found = Await.value("all files of " + home + " can be read", Await.LONGEST, () -> Optional.of(tree.all(home)));
+        Map<String, String> found = Await.value("all files in " + home + " are readable", Await.LONGEST, () -> Optional.of(tree.all(home)));
         found.values().removeIf(String::isEmpty);
         if (!found.equals(files)) {
             assertThat(found.keySet()).as("files in " + home).isEqualTo(next.keySet());
-            found.forEach((path, content) -> assertThat(content.equals(next.get(path))).as("the content of " + path).isTrue());
+            found.forEach((path, content) -> assertThat(content.equals(next.get(path))).as("content of " + path).isTrue());
         }
         files = found;
     }

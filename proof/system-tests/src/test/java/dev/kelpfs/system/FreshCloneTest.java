@@ -75,7 +75,7 @@ class FreshCloneTest {
             }
             for (PortPair master : masters) {
                 String url = "localhost:" + master.http() + "/dir/assign?replication=001";
-                FullResponse first = Await.value("a master answers at " + url, Await.LONGEST, () -> Optional.of(http.get(url)));
+                FullResponse first = Await.value("a master responds at " + url, Await.LONGEST, () -> Optional.of(http.get(url)));
                 assertThat(first.status()).as(first.toString()).isEqualTo(200);
             }
         } finally {

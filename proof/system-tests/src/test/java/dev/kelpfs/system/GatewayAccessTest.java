@@ -57,7 +57,7 @@ class GatewayAccessTest {
         server = new WeedServer(directory, HTTP, "-sftp", "-sftp.port=" + PORT.http(), "-sftp.userStoreFile=" + users,
                 "-webdav", "-webdav.port=" + WEBDAV.http(), "-s3.config=" + Files.writeString(directory.resolve("s3.json"), IDENTITIES))
                 .withFiler().start();
-        server.process().awaitUntil("the SFTP server answers", WeedServer.START_LIMIT, () -> {
+        server.process().awaitUntil("the SFTP server accepts connections", WeedServer.START_LIMIT, () -> {
             try (Socket connected = new Socket(HOST, PORT.http())) {
                 return connected.isConnected();
             }
@@ -115,7 +115,7 @@ class GatewayAccessTest {
                             .as("%s and %s over WebDAV", user.getKey(), path).isEqualTo(user.getValue().get(i));
                     boolean isHidden = user.getKey().equals("team") && read != 200;
                     assertThat(HTTP.send(HTTP.request(url + "-missing").header("Authorization", "Basic " + login)).status())
-                            .as("%s and whether %s is there", user.getKey(), path).isEqualTo(isHidden ? 403 : 404);
+                            .as("%s probing whether %s exists", user.getKey(), path).isEqualTo(isHidden ? 403 : 404);
                 }
             }
         }

@@ -35,7 +35,7 @@ final class GuideExamples {
      */
     static String line(String page, String start, String... replacements) throws IOException {
         String line = Files.readAllLines(ROOT.resolve(page)).stream().map(String::strip).filter(each -> each.startsWith(start)).findFirst()
-                .orElseThrow(() -> new AssertionError(page + " has no line that begins with " + start));
+                .orElseThrow(() -> new AssertionError(page + " has no line starting with " + start));
         for (int i = 0; i < replacements.length; i += 2) {
             assertThat(line).as(page).contains(replacements[i]);
             line = line.replaceFirst(Pattern.quote(replacements[i]), Matcher.quoteReplacement(replacements[i + 1]));

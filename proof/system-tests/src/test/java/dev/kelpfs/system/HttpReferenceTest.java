@@ -66,7 +66,7 @@ class HttpReferenceTest {
             SoftAssertions softly = new SoftAssertions();
             for (int i = 0; i < examples.size(); i++) {
                 Example example = examples.get(i);
-                softly.assertThat(i < printed.size() ? printed.get(i) : "(the shell ended before)")
+                softly.assertThat(i < printed.size() ? printed.get(i) : "(the shell exited early)")
                         .as("line %d: %s", example.line, example.command)
                         .matches(Pattern.compile(pattern(example.expected), Pattern.DOTALL));
             }
@@ -122,7 +122,7 @@ class HttpReferenceTest {
         shell.environment().put("VOLUME", server.volume());
         shell.environment().put("FILER", server.filer());
         Process process = shell.start();
-        assertThat(process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)).as("the examples end").isTrue();
+        assertThat(process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)).as("the examples finish").isTrue();
         String all = Files.readString(out, StandardCharsets.UTF_8).replace("\r", "");
         List<String> printed = new ArrayList<>(List.of(all.split(Pattern.quote(MARK + "\n"), -1)));
         return printed.subList(1, printed.size());

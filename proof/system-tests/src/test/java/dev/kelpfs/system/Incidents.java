@@ -123,7 +123,7 @@ final class Incidents {
         returnDisk();
         succeeds("lock; volumeServer.evacuate -node=" + server.address() + " -apply");
         for (Path disk : server.disks()) {
-            assertThat(volumeFiles(disk)).as("%s was emptied", server.address()).noneMatch(file -> file.toString().endsWith(".dat"));
+            assertThat(volumeFiles(disk)).as("%s was evacuated", server.address()).noneMatch(file -> file.toString().endsWith(".dat"));
         }
         server.stop();
         succeeds("lock; cluster.forget -node=" + server.address());

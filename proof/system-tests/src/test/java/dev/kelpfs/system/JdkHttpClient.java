@@ -43,10 +43,10 @@ final class JdkHttpClient implements RealClient {
         return List.of(
                 new Trial("PUT of a file, GET, HEAD, DELETE", site -> with(site, JdkHttpClient::lifeOfAFile)),
                 new Trial("expectContinue", site -> with(site, JdkHttpClient::waitsForContinue)),
-                new Trial("a stream of unknown length", site -> with(site, JdkHttpClient::streams)),
-                new Trial("a range, as a stream that is left early", site -> with(site, JdkHttpClient::leavesEarly)),
-                new Trial("100 files at once", site -> with(site, JdkHttpClient::many)),
-                new Trial("follows the master", site -> with(site, JdkHttpClient::follows)));
+                new Trial("stream of unknown length", site -> with(site, JdkHttpClient::streams)),
+                new Trial("range request, stream closed early", site -> with(site, JdkHttpClient::leavesEarly)),
+                new Trial("100 concurrent uploads", site -> with(site, JdkHttpClient::many)),
+                new Trial("follows the master's redirect", site -> with(site, JdkHttpClient::follows)));
     }
 
     private interface Use {
@@ -85,7 +85,7 @@ final class JdkHttpClient implements RealClient {
         assertThat(client.send(put, BodyHandlers.ofString()).statusCode()).isEqualTo(201);
         site.stored(url, file);
         HttpRequest bad = HttpRequest.newBuilder(URI.create(url + "zz")).expectContinue(true).PUT(BodyPublishers.ofFile(file)).build();
-        assertThat(client.send(bad, BodyHandlers.ofString()).statusCode()).as("refused before the body is sent").isEqualTo(400);
+        assertThat(client.send(bad, BodyHandlers.ofString()).statusCode()).as("rejected before the body is sent").isEqualTo(400);
     }
 
     private static void streams(HttpClient client, ClientSite site) throws Exception {

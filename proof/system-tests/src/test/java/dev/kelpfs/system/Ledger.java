@@ -46,7 +46,7 @@ final class Ledger {
 
         /** Must be called after the response. */
         void acknowledge() {
-            if (underWay == null) throw new IllegalStateException("nothing was begun for " + place);
+            if (underWay == null) throw new IllegalStateException("no pending change for " + place);
             certain = underWay;
             underWay = null;
         }
@@ -69,8 +69,7 @@ final class Ledger {
                     return Optional.empty();
                 }
             }
-            return Optional.of(place.id() + " must be one of " + right + ", but reading gave " + read.status() + " and "
-                    + read.body().length + " bytes");
+            return Optional.of(place.id() + " must be one of " + right + ", but the read returned status " + read.status() + " and " + read.body().length + " bytes");
         }
     }
 
@@ -80,7 +79,7 @@ final class Ledger {
         Entry entry = new Entry(place);
         // Only volume and key count, because keys must be unique whatever the cookie.
         if (entries.putIfAbsent(id.volume() + "," + id.key(), entry) != null) {
-            throw new AssertionError("the id " + id + " was given out twice");
+            throw new AssertionError("id " + id + " was assigned twice");
         }
         return entry;
     }

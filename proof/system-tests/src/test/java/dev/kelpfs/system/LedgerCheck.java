@@ -24,13 +24,13 @@ final class LedgerCheck {
                     try {
                         entry.check(http.get(entry.place().url() + "/" + entry.place().id())).ifPresent(wrong::add);
                     } catch (Exception unreadable) {
-                        wrong.add(entry.place().id() + " cannot be read: " + unreadable);
+                        wrong.add("cannot read " + entry.place().id() + ": " + unreadable);
                     }
                 }
             }));
         }
         for (Thread reader : readers) reader.join();
-        assertThat(wrong).as("%d files were looked at", ledger.entries().size()).isEmpty();
+        assertThat(wrong).as("checked %d files", ledger.entries().size()).isEmpty();
     }
 
     private static Ledger.@Nullable Entry next(Iterator<Ledger.Entry> all) {

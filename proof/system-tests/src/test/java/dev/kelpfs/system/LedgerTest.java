@@ -42,10 +42,10 @@ class LedgerTest {
         entry.begin(Optional.of(NEW));
         assertThat(entry.check(missing())).isPresent();
         assertThat(entry.check(found(NEW))).isEmpty();
-        assertThat(entry.check(found(OLD))).as("it was new before").isPresent();
+        assertThat(entry.check(found(OLD))).as("the new content was already observed").isPresent();
         entry.begin(Optional.empty());
         assertThat(entry.check(found(NEW))).isEmpty();
-        assertThat(entry.check(missing())).as("it was there before").isPresent();
+        assertThat(entry.check(missing())).as("the file was already observed").isPresent();
     }
 
     @Test

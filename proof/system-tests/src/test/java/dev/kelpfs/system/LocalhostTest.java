@@ -79,7 +79,7 @@ class LocalhostTest {
                 for (PortPair any : masters) {
                     // The leader may change while all start; then there is no answer for a moment.
                     String lookup = LOOPBACK + any.http() + "/dir/lookup?volumeId=" + place.id().volume();
-                    Await.until(place.url() + " is found at " + lookup, MasterCluster.LIMIT,
+                    Await.until(lookup + " returns " + place.url(), MasterCluster.LIMIT,
                             () -> http.get(lookup).text().contains(place.url()));
                 }
             }

@@ -119,7 +119,7 @@ final class MasterCluster implements AutoCloseable {
 
     /** Waits for a leader. */
     int awaitLeader() throws InterruptedException {
-        return Await.value("a master leads", LIMIT, this::leader);
+        return Await.value("a leader is elected", LIMIT, this::leader);
     }
 
     @Override

@@ -30,19 +30,19 @@ class MasterFollowerTest {
                         "-master=" + String.join(",", cluster.masters()))));
                 ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
             String at = "localhost:" + ports.http();
-            follower.awaitUntil("it runs before any master does", MasterCluster.LIMIT, () -> http.get(at + "/healthz").status() == 200);
+            follower.awaitUntil("the follower is up before any master", MasterCluster.LIMIT, () -> http.get(at + "/healthz").status() == 200);
             assertThat(http.get(at + "/readyz").status()).isEqualTo(503);
-            assertThat(http.get(at + "/dir/lookup?volumeId=1").status()).as("nobody can say that there is none").isEqualTo(503);
+            assertThat(http.get(at + "/dir/lookup?volumeId=1").status()).as("no master can confirm that the volume is missing").isEqualTo(503);
 
             cluster.startAll();
             int leader = cluster.awaitLeader();
-            HttpFiles.Place place = Await.value("a place beside the leader", MasterCluster.LIMIT, () -> {
+            HttpFiles.Place place = Await.value("a file id is assigned outside the leader's process", MasterCluster.LIMIT, () -> {
                 Optional<HttpFiles.Place> given = http.tryAssign(cluster.master(leader));
                 return given.filter(one -> !one.url().equals(cluster.volume(leader)));
             });
             String lookup = at + "/dir/lookup?volumeId=" + place.id().volume();
-            Await.until("its map is complete", MasterCluster.LIMIT, () -> http.get(at + "/readyz").status() == 200);
-            Await.until("it was told of the volume", MasterCluster.LIMIT,
+            Await.until("the follower's volume map is complete", MasterCluster.LIMIT, () -> http.get(at + "/readyz").status() == 200);
+            Await.until("the follower knows the volume", MasterCluster.LIMIT,
                     () -> http.get(at + "/cluster/status").json().path("Volumes").asInt() > 0);
 
             AtomicInteger found = new AtomicInteger();
@@ -55,18 +55,18 @@ class MasterFollowerTest {
                 }
                 return Optional.<FullResponse>empty();
             });
-            Await.until("lookups are answered", MasterCluster.LIMIT, () -> found.get() > 10 || failed.isDone());
+            Await.until("lookups succeed", MasterCluster.LIMIT, () -> found.get() > 10 || failed.isDone());
             cluster.process(leader).kill();
-            Await.until("it follows the next leader", MasterCluster.LIMIT, () -> {
+            Await.until("the follower tracks the new leader", MasterCluster.LIMIT, () -> {
                 Optional<Integer> next = cluster.leader().filter(index -> index != leader);
                 String follows = http.get(at + "/cluster/status").json().path("Leader").asString("");
                 return next.isPresent() && follows.startsWith(cluster.master(next.get()) + ".");
             });
             int before = found.get();
-            Await.until("and goes on", MasterCluster.LIMIT, () -> found.get() > before + 10 || failed.isDone());
+            Await.until("lookups keep succeeding", MasterCluster.LIMIT, () -> found.get() > before + 10 || failed.isDone());
             over.set(true);
-            assertThat(failed.get()).as("a lookup that failed").isEmpty();
-            Await.until("all servers came back, and the leader knows what is missing", MasterCluster.LIMIT,
+            assertThat(failed.get()).as("failed lookup").isEmpty();
+            Await.until("all servers have reconnected and the leader reports unknown volumes as missing", MasterCluster.LIMIT,
                     () -> http.get(at + "/dir/lookup?volumeId=4000").status() == 404);
 
             EndedTool members = EndedTool.run(directory, "cluster.raft.ps\n", "shell", "-master=" + String.join(",", cluster.masters()));

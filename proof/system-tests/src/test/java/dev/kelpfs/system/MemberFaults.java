@@ -26,13 +26,13 @@ final class MemberFaults {
         Machine wiped = masters.get(random.nextInt(masters.size()));
         wiped.kill();
         wiped.wipe();
-        history.expectMoreWrites("the others go on while " + wiped + " has lost its directory");
+        history.expectMoreWrites("writes continue after " + wiped + " lost its directory");
         cluster.startMaster(wiped);
         cluster.awaitWhole();
 
         Machine other = cluster.others(wiped).get(random.nextInt(masters.size() - 1));
         other.kill();
-        history.expectMoreWrites(wiped + " and the one beside " + other + " are a majority");
+        history.expectMoreWrites(wiped + " forms a quorum while " + other + " is down");
         cluster.startMaster(other);
         cluster.awaitWhole();
     }
@@ -46,25 +46,25 @@ final class MemberFaults {
         wiped.kill();
         wiped.wipe();
         cluster.startMaster(wiped);
-        Await.until(wiped + " says what it waits for", SpreadCluster.LIMIT, () ->
+        Await.until(wiped + " reports what it is waiting for", SpreadCluster.LIMIT, () ->
                 cluster.status(wiped).map(status -> !status.path("WaitsFor").asString("").isEmpty()).orElse(false));
-        Await.until(left + " does not assign", SpreadCluster.LIMIT, () -> http.get(left.address() + "/dir/assign").status() == 503);
+        Await.until(left + " stops assigning", SpreadCluster.LIMIT, () -> http.get(left.address() + "/dir/assign").status() == 503);
         refuses(left, "/dir/assign");
         refuses(wiped, "/dir/assign");
         refuses(wiped, "/dir/lookup?volumeId=" + history.someVolume());
         FullResponse found = http.get(left.address() + "/dir/lookup?volumeId=" + history.someVolume());
-        assertThat(found.status()).as("lookup through the one that remembers: %s", found).isEqualTo(200);
+        assertThat(found.status()).as("lookup via the master that kept its state: %s", found).isEqualTo(200);
 
         cluster.startMaster(down);
-        history.expectMoreWrites("with two that remember there is a majority again");
+        history.expectMoreWrites("the two masters with state restore the quorum");
         cluster.awaitWhole();
     }
 
     private void refuses(Machine master, String target) throws Exception {
         FullResponse answer = http.get(master.address() + target);
-        assertThat(answer.status()).as("%s without a majority: %s", master, answer).isEqualTo(503);
+        assertThat(answer.status()).as("%s without a quorum: %s", master, answer).isEqualTo(503);
         assertThat(answer.header("Retry-After")).isNotEmpty();
-        assertThat(answer.json().path("error").asString("")).as("the reason").isNotEmpty();
+        assertThat(answer.json().path("error").asString("")).as("error message").isNotEmpty();
     }
 
     /** Two masters are added and all old ones removed, including the leader; then a third one is added. */
@@ -75,7 +75,7 @@ final class MemberFaults {
         for (Machine master : old) {
             succeeds("cluster.raft.remove -id=" + master.address());
             cluster.removed(master);
-            history.expectMoreWrites("the masters that are left go on without " + master);
+            history.expectMoreWrites("writes continue without " + master);
         }
         assertThat(cluster.masters()).containsExactly(fourth, fifth);
         add();
@@ -87,7 +87,7 @@ final class MemberFaults {
         server.awaitExit();
         cluster.startVolumeServer(server);
         cluster.awaitWhole();
-        history.expectMoreWrites("masters and volume servers are one cluster");
+        history.expectMoreWrites("masters and volume servers form one cluster");
     }
 
     private Machine add() throws Exception {
@@ -95,7 +95,7 @@ final class MemberFaults {
         succeeds("cluster.raft.add -id=" + master.address());
         cluster.added(master);
         cluster.awaitMember(master);
-        history.expectMoreWrites("they go on with " + master);
+        history.expectMoreWrites("writes continue after adding " + master);
         return master;
     }
 

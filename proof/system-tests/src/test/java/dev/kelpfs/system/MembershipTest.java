@@ -43,7 +43,7 @@ class MembershipTest {
         cluster.startAll();
         history = new ClientHistory(impatient, cluster);
         history.start(CLIENTS, SEED);
-        history.expectMoreWrites("the cluster is founded and files are written");
+        history.expectMoreWrites("the cluster is bootstrapped and writes succeed");
     }
 
     @AfterAll
@@ -66,7 +66,7 @@ class MembershipTest {
         isMember(wiped);
 
         cluster.process(other).kill();
-        history.expectMoreWrites("two of three are a majority, one of them the one that was wiped");
+        history.expectMoreWrites("the wiped master forms a quorum with one other master");
         cluster.start(other);
         isMember(other);
     }
@@ -81,14 +81,14 @@ class MembershipTest {
         cluster.process(wiped).kill();
         cluster.wipe(wiped);
         cluster.start(wiped);
-        Await.until("the wiped one says what it waits for", MasterCluster.LIMIT, () -> !waitsFor(wiped).isEmpty());
+        Await.until("the wiped master reports what it is waiting for", MasterCluster.LIMIT, () -> !waitsFor(wiped).isEmpty());
         for (int i = 0; i < TRIES_OF_A_MINORITY; i++) {
-            assertThat(assigned(leader)).as("an id from a master without a majority").isEmpty();
-            assertThat(assigned(wiped)).as("an id from a master without state").isEmpty();
+            assertThat(assigned(leader)).as("id assigned by a master without a quorum").isEmpty();
+            assertThat(assigned(wiped)).as("id assigned by a master without state").isEmpty();
         }
 
         cluster.start(down);
-        history.expectMoreWrites("with two that remember there is a majority again");
+        history.expectMoreWrites("the two masters with state restore the quorum");
         isMember(wiped);
         isMember(down);
     }
@@ -105,14 +105,14 @@ class MembershipTest {
         EndedTool fewer = succeeds("cluster.raft.ps");
         assertThat(fewer.out()).contains("the raft cluster has 3 servers").doesNotContain("* " + cluster.master(leader));
         cluster.process(leader).kill();
-        history.expectMoreWrites("the other two and the new one go on");
+        history.expectMoreWrites("writes continue with the two remaining masters and the new one");
 
         int before = cluster.awaitLeader();
         int next = before == added ? (leader + 1) % added : added;
         EndedTool handed = succeeds("cluster.raft.transferLeader -id=" + cluster.master(next));
         assertThat(handed.out()).contains(" to " + cluster.master(next));
         cluster.process(before).kill();
-        history.expectMoreWrites("two of the three that are left are a majority");
+        history.expectMoreWrites("two of the three remaining masters form a quorum");
         history.end();
         assertThat(history.wrong()).isEmpty();
     }

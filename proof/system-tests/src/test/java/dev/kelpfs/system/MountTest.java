@@ -51,7 +51,7 @@ class MountTest {
     @Test
     void programsWork(TestDirectory directory, TestDirectory data) throws Exception {
         Optional<String> missing = MountedDirectory.missing("git", "make", "cc", "rsync", "flock", "perl");
-        assumeTrue(missing.isEmpty(), () -> "this machine has no " + missing.orElseThrow());
+        assumeTrue(missing.isEmpty(), () -> missing.orElseThrow() + " is not available");
         try (HttpFiles http = new HttpFiles(); WeedServer server = new WeedServer(data, http).withFiler().start();
                 MountedDirectory mount = MountedDirectory.start("mounted", directory, server)) {
             mount.run("cd .. && " + SOURCES);
@@ -85,10 +85,10 @@ class MountTest {
     @Test
     void aKilledMountComesBack(TestDirectory directory, TestDirectory data) throws Exception {
         Optional<String> missing = MountedDirectory.missing("perl");
-        assumeTrue(missing.isEmpty(), () -> "this machine has no " + missing.orElseThrow());
+        assumeTrue(missing.isEmpty(), () -> missing.orElseThrow() + " is not available");
         String[] kernel = System.getProperty("os.version").split("[^0-9]+");
         boolean isNew = Integer.parseInt(kernel[0]) > 6 || kernel[0].equals("6") && Integer.parseInt(kernel[1]) >= 9;
-        assumeTrue(isNew, "open files outlast the process since Linux 6.9");
+        assumeTrue(isNew, "open files survive a restart of the mount process only on Linux 6.9 or later");
         Path cache = directory.resolve("cache");
         try (HttpFiles http = new HttpFiles(); WeedServer server = new WeedServer(data, http).withFiler().start();
                 MountedDirectory mount = MountedDirectory.start("mounted", directory, server, "-cacheDirWrite=" + cache)) {
@@ -101,11 +101,11 @@ class MountTest {
                     + " && kill -9 " + mount.process().pid() + " && ls .. && tail -n 1 <&3 && echo new > made && cat ../inner/made"
                     + " && exec 4<&- && perl -e 'truncate(\"../cut\", 4) or die' && rm ../lines && tail -n 1 ../inner/made");
             assertThat(output.lines()).containsExactly("cut", "inner", "lines", "9000", "new", "new");
-            assertThat(new FilerTree(http, server.filer()).content("/work/cut")).as("no program closes it any more").isEqualTo("1\n2\n");
-            Await.until("the data of the deleted file is gone", Await.LONGEST,
+            assertThat(new FilerTree(http, server.filer()).content("/work/cut")).as("committed without a later close").isEqualTo("1\n2\n");
+            Await.until("the deleted file's data is freed", Await.LONGEST,
                     () -> http.get(server.volume() + "/" + chunk).status() == 404);
             mount.run("cd .. && { umount -l mounted || fusermount3 -uz mounted; }");
-            Await.until("its successor ends, too", Await.LONGEST, () -> ProcessHandle.allProcesses()
+            Await.until("the replacement process exits", Await.LONGEST, () -> ProcessHandle.allProcesses()
                     .noneMatch(each -> each.info().commandLine().orElse("").contains(cache.toString())));
         }
     }
@@ -114,7 +114,7 @@ class MountTest {
         mount.run("seq 90000 > deleted");
         String chunk = http.get(server.filer() + "/deleted?metadata=true").json().path("chunks").path(0).path("file_id").asString();
         assertThat(mount.run("exec 3< deleted && rm deleted && tail -n 1 <&3").strip()).isEqualTo("90000");
-        Await.until("its data is gone", Await.LONGEST, () -> http.get(server.volume() + "/" + chunk).status() == 404);
+        Await.until("the file's data is freed", Await.LONGEST, () -> http.get(server.volume() + "/" + chunk).status() == 404);
     }
 
     /** Each mount is told of the names of the other while it looks up and makes names itself. */

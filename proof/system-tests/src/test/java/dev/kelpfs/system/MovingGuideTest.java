@@ -61,7 +61,7 @@ class MovingGuideTest {
             new SeaweedFsData(server.data()).addVolume("plain/plain_12");
             server.start();
             shell("echo \"lock; volume.scrub", server.master());
-            assertThat(http.get(server.volume() + "/" + ONE_BYTE).body()).as("a file of one byte").hasSize(1);
+            assertThat(http.get(server.volume() + "/" + ONE_BYTE).body()).as("one-byte file").hasSize(1);
 
             Path backup = Files.createDirectory(directory.resolve("backup"));
             run(arguments("backup", PAGE_MASTERS, server.master(), "/backup", backup.toString(), "=3", "=12"));
@@ -82,9 +82,9 @@ class MovingGuideTest {
 
         String volume = address();
         start("volume", volume, arguments("volume", PAGE_MASTERS, all, "/data", data.toString()), "-preStopSeconds=0");
-        assertThat(http.get(volume + "/" + ONE_BYTE).body()).as("read while no master runs").hasSize(1);
+        assertThat(http.get(volume + "/" + ONE_BYTE).body()).as("read without a master").hasSize(1);
         assertThat(http.postForm(volume + "/" + ONE_BYTE, "known", "text/plain", new byte[2]).status())
-                .as("written under a known id while no master runs").isEqualTo(201);
+                .as("write to a known id without a master").isEqualTo(201);
 
         for (String master : masters) {
             launch("master", master, arguments("master", "-ip=m1", "-ip=" + HOST, "/data", data.toString(), PAGE_MASTERS, all));
@@ -113,7 +113,7 @@ class MovingGuideTest {
         }
         for (ManagedProcess server : servers.reversed()) assertThat(server.stop(WeedServer.STOP_LIMIT)).isZero();
         old.requireAllIsThere();
-        assertThat(recordsOf("plain", data)).as("the new file, in whichever volume").contains("6e6577");
+        assertThat(recordsOf("plain", data)).as("the new file, in any volume").contains("6e6577");
     }
 
     private static String recordsOf(String collection, Path data) throws IOException {
@@ -159,7 +159,7 @@ class MovingGuideTest {
     }
 
     private void awaitHealth(ManagedProcess server, String url) throws InterruptedException {
-        server.awaitUntil(url + " is well", WeedServer.START_LIMIT, () -> http.get(url).status() == 200);
+        server.awaitUntil(url + " is healthy", WeedServer.START_LIMIT, () -> http.get(url).status() == 200);
     }
 
     /** The arguments of a command {@code ./weed …} of the page. */

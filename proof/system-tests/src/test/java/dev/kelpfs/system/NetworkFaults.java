@@ -39,7 +39,7 @@ final class NetworkFaults {
             cluster.awaitLeader(others);
             doesNotAssign(leader);
             stillFinds(leader);
-            history.expectMoreWrites("the others go on without " + leader);
+            history.expectMoreWrites("writes continue without " + leader);
         } finally {
             cluster.network().heal();
         }
@@ -68,20 +68,20 @@ final class NetworkFaults {
         List<Machine> others = cluster.others(leader);
         others.forEach(other -> cluster.network().refuse(other.number(), leader.number()));
         try {
-            history.expectMoreWrites("somebody leads although connections to " + leader + " are refused");
+            history.expectMoreWrites("writes continue while connections to " + leader + " are refused");
         } finally {
             cluster.network().heal();
         }
         cluster.awaitWhole();
-        history.expectMoreWrites("the network is whole");
+        history.expectMoreWrites("writes continue after the network heals");
     }
 
     private void anotherLeads(Machine leader, List<Machine> others) throws Exception {
         try {
             Machine next = cluster.awaitLeader(others);
-            Await.until(leader + " leads no more", SpreadCluster.LIMIT, () ->
+            Await.until(leader + " steps down", SpreadCluster.LIMIT, () ->
                     cluster.status(leader).map(status -> !status.path("IsLeader").asBoolean(false)).orElse(false));
-            history.expectMoreWrites(next + " leads");
+            history.expectMoreWrites("writes continue under leader " + next);
         } finally {
             cluster.network().heal();
         }
@@ -94,7 +94,7 @@ final class NetworkFaults {
         Machine alone = cluster.others(leader).getFirst();
         cluster.between(alone, cluster.others(alone), Flow.DROP, Flow.DROP);
         try {
-            history.expectMoreWrites("the others go on without " + alone);
+            history.expectMoreWrites("writes continue without " + alone);
             stillFinds(alone);
             doesNotAssign(alone);
         } finally {
@@ -112,7 +112,7 @@ final class NetworkFaults {
         try {
             for (Machine master : cluster.masters()) {
                 // The leader may assign until its lease ends.
-                Await.until(master + " does not assign", SpreadCluster.LIMIT, () ->
+                Await.until(master + " stops assigning", SpreadCluster.LIMIT, () ->
                         http.get(master.address() + "/dir/assign").status() == 503);
                 doesNotAssign(master);
                 stillFinds(master);
@@ -121,18 +121,18 @@ final class NetworkFaults {
             cluster.network().heal();
         }
         cluster.awaitWhole();
-        history.expectMoreWrites("the masters have found each other");
+        history.expectMoreWrites("the masters reconnect");
     }
 
     private void doesNotAssign(Machine master) throws Exception {
         FullResponse answer = http.get(master.address() + "/dir/assign");
-        assertThat(answer.status()).as("%s is cut off: %s", master, answer).isEqualTo(503);
+        assertThat(answer.status()).as("%s is isolated: %s", master, answer).isEqualTo(503);
         assertThat(answer.header("Retry-After")).isNotEmpty();
         assertThat(answer.json().path("error").asString("")).contains("lead");
     }
 
     private void stillFinds(Machine master) throws Exception {
         FullResponse answer = http.get(master.address() + "/dir/lookup?volumeId=" + history.someVolume());
-        assertThat(answer.status()).as("%s is cut off and asked for a volume: %s", master, answer).isEqualTo(200);
+        assertThat(answer.status()).as("volume lookup on isolated master %s: %s", master, answer).isEqualTo(200);
     }
 }

@@ -53,7 +53,7 @@ final class OperatedCluster implements AutoCloseable {
             arguments.addAll(List.of(flags));
             ManagedProcess started = ManagedProcess.start(WeedLauncher.plan(name, directory.path(), arguments));
             process = started;
-            started.awaitUntil(name + " is known", VolumeCluster.LIMIT, () ->
+            started.awaitUntil(name + " is registered", VolumeCluster.LIMIT, () ->
                     http.get(master() + "/dir/status").text().contains(address()));
         }
 
@@ -101,7 +101,7 @@ final class OperatedCluster implements AutoCloseable {
         ManagedProcess started = ManagedProcess.start(WeedLauncher.plan("master", directory.path(), List.of(
                 "master", "-ip=" + HOST, "-port=" + masterPorts.http(), "-mdir=" + directory.resolve("mdir"), "-volumeSizeLimitMB=64")));
         master = started;
-        started.awaitUntil("the master is well", VolumeCluster.LIMIT, () -> http.get(master() + "/cluster/healthz").status() == 200);
+        started.awaitUntil("the master is healthy", VolumeCluster.LIMIT, () -> http.get(master() + "/cluster/healthz").status() == 200);
     }
 
     void killMaster() throws InterruptedException {
@@ -113,7 +113,7 @@ final class OperatedCluster implements AutoCloseable {
                 "filer", "-ip=" + HOST, "-port=" + filerPorts.http(), "-defaultStoreDir=" + directory.resolve("names"),
                 "-master=" + master())));
         filer = started;
-        started.awaitUntil("the filer serves", VolumeCluster.LIMIT, () -> http.get(filer() + "/healthz").status() == 200);
+        started.awaitUntil("the filer is healthy", VolumeCluster.LIMIT, () -> http.get(filer() + "/healthz").status() == 200);
     }
 
     void killFiler() throws InterruptedException {

@@ -75,8 +75,8 @@ class OperationsTest {
                 check(cluster, names, what);
             }
             incidents.returnDisk();
-            check(cluster, names, "the end of seed " + seed);
-            Await.until("nothing is missing", Await.LONGEST, () -> !cluster.shell("cluster.check").out().contains("runs without"));
+            check(cluster, names, "final check of seed " + seed);
+            Await.until("no volumes are missing", Await.LONGEST, () -> !cluster.shell("cluster.check").out().contains("has been missing"));
         }
     }
 
@@ -111,12 +111,12 @@ class OperationsTest {
 
     private void check(OperatedCluster cluster, FilerClient names, String what) throws Exception {
         TreeSet<String> left = new TreeSet<>(files.keySet());
-        Await.until(what + ": every file is there, or cluster.check names its volume", Await.LONGEST, () -> {
+        Await.until(what + ": every file is readable, or cluster.check reports its volume", Await.LONGEST, () -> {
             left.removeIf(path -> isReadable(cluster, path));
             if (left.isEmpty()) return true;
             String said = cluster.shell("cluster.check").out();
             for (String path : left) {
-                if (!isNamed(names, path, said)) throw new IOException(left.size() + " files such as " + path + " are missing: " + said);
+                if (!isNamed(names, path, said)) throw new IOException(left.size() + " files are missing, including " + path + ": " + said);
             }
             return true;
         });
@@ -137,9 +137,9 @@ class OperationsTest {
     }
 
     private static boolean isNamed(FilerClient names, String path, String said) throws IOException {
-        for (FileChunk chunk : names.find(path).orElseThrow(() -> new IOException(path + " has no name")).getChunksList()) {
+        for (FileChunk chunk : names.find(path).orElseThrow(() -> new IOException("no entry for " + path)).getChunksList()) {
             String volume = ChunkIds.of(chunk).orElseThrow().volume().toString();
-            if (Pattern.compile("runs without volumes? [^\n]*\\b" + volume + "\\b").matcher(said).find()) return true;
+            if (Pattern.compile("has been missing volumes? [^\n]*\\b" + volume + "\\b").matcher(said).find()) return true;
         }
         return false;
     }

@@ -33,7 +33,7 @@ final class ProcessFaults {
 
     private void killed(Machine master) throws Exception {
         master.kill();
-        history.expectMoreWrites("the others go on without " + master);
+        history.expectMoreWrites("writes continue without " + master);
         cluster.startMaster(master);
         cluster.awaitWhole();
     }
@@ -42,10 +42,10 @@ final class ProcessFaults {
     void volumeServerKilled() throws Exception {
         Machine server = cluster.volumeServers().get(random.nextInt(cluster.volumeServers().size()));
         server.kill();
-        history.expectMoreWrites("files are written without " + server);
+        history.expectMoreWrites("writes continue without " + server);
         cluster.startVolumeServer(server);
         cluster.awaitWhole();
-        history.expectMoreWrites(server + " is back");
+        history.expectMoreWrites("writes continue after " + server + " restarts");
     }
 
     void leaderPaused() throws Exception {
@@ -55,12 +55,12 @@ final class ProcessFaults {
         try {
             // Long enough for all timeouts, so that the others have given it up when it continues.
             do {
-                history.expectMoreWrites("another one leads while " + leader + " is paused");
+                history.expectMoreWrites("a new leader serves writes while " + leader + " is paused");
             } while (System.nanoTime() - since < PAUSE_NANOS);
         } finally {
             leader.goOn();
         }
-        Await.until(leader + " follows", SpreadCluster.LIMIT, () ->
+        Await.until(leader + " steps down", SpreadCluster.LIMIT, () ->
                 cluster.status(leader).map(status -> !status.path("IsLeader").asBoolean(false)).orElse(false));
         cluster.awaitWhole();
     }
@@ -73,7 +73,7 @@ final class ProcessFaults {
         for (Machine master : order) {
             master.askToStop();
             assertThat(master.awaitExit()).as("exit code of %s", master).isZero();
-            history.expectMoreWrites("the others go on while " + master + " restarts");
+            history.expectMoreWrites("writes continue while " + master + " restarts");
             cluster.startMaster(master);
             cluster.awaitWhole();
         }
@@ -85,7 +85,7 @@ final class ProcessFaults {
         all.forEach(Machine::askToStop);
         for (Machine machine : all) assertThat(machine.awaitExit()).as("exit code of %s", machine).isZero();
         cluster.startAll();
-        history.expectMoreWrites("the cluster is back");
+        history.expectMoreWrites("the cluster recovers");
         cluster.awaitWhole();
     }
 
@@ -93,7 +93,7 @@ final class ProcessFaults {
     void allKilled() throws Exception {
         for (Machine machine : all()) machine.kill();
         cluster.startAll();
-        history.expectMoreWrites("the cluster is back");
+        history.expectMoreWrites("the cluster recovers");
         cluster.awaitWhole();
     }
 

@@ -43,13 +43,13 @@ record ReadEffects(String name, String request, int status, String expected) {
     /** Options that are tested elsewhere or have no effect. */
     static final Map<String, String> ELSEWHERE = Map.ofEntries(
             Map.entry("readDeleted", "EffectTest, after a delete"),
-            Map.entry("cm", "ManifestTest of the volume server"),
-            Map.entry("width", "PictureTest of the volume server"),
-            Map.entry("height", "PictureTest"),
-            Map.entry("mode", "PictureTest"),
-            Map.entry("crop_x1", "PictureTest"),
-            Map.entry("crop_y1", "PictureTest"),
-            Map.entry("crop_x2", "PictureTest"),
-            Map.entry("crop_y2", "PictureTest"),
-            Map.entry("collection", "ignored by reads: the id names the volume"));
+            Map.entry("cm", "see the volume server's ManifestTest"),
+            Map.entry("width", "see the volume server's ImageTest"),
+            Map.entry("height", "ImageTest"),
+            Map.entry("mode", "ImageTest"),
+            Map.entry("crop_x1", "ImageTest"),
+            Map.entry("crop_y1", "ImageTest"),
+            Map.entry("crop_x2", "ImageTest"),
+            Map.entry("crop_y2", "ImageTest"),
+            Map.entry("collection", "ignored on reads, because the id identifies the volume"));
 }

@@ -62,9 +62,9 @@ class RealClientsTest {
 
     private static Stream<DynamicNode> tests(RealClient client) {
         Optional<String> why = isTriedElsewhere(client)
-                ? Optional.of("tried only by system-tests/real-clients") : client.missing();
+                ? Optional.of("runs only in system-tests/real-clients") : client.missing();
         if (why.isPresent()) {
-            return Stream.of(dynamicTest("is tried", () -> {
+            return Stream.of(dynamicTest("is available", () -> {
                 ROWS.add(String.format(ROW, client.name(), "(nothing)", "skipped: " + why.get()));
                 assumeTrue(false, client.name() + " is skipped: " + why.get());
             }));
@@ -80,7 +80,7 @@ class RealClientsTest {
         String outcome = "FAILED";
         try {
             trial.attempt().on(site);
-            assertThat(server.process().isAlive()).as("the server lives").isTrue();
+            assertThat(server.process().isAlive()).as("the server is still running").isTrue();
             outcome = "ok";
         } finally {
             ROWS.add(String.format(ROW, client.version(), trial.what(), outcome));

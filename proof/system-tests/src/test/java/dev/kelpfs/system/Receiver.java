@@ -52,7 +52,7 @@ final class Receiver implements AutoCloseable {
     }
 
     void awaitAll(String... paths) throws InterruptedException {
-        Await.until("all changes are told", Await.LONGEST, () -> keys.containsAll(Set.of(paths)));
+        Await.until("all changes are received", Await.LONGEST, () -> keys.containsAll(Set.of(paths)));
     }
 
     @Override

@@ -34,7 +34,7 @@ class RepairTest {
         for (String name : List.of("one", "two", "three")) cluster.startServer(name, "r1");
         HttpFiles.Place first = http.assign(cluster.master());
         // A new cluster has one volume for a moment.
-        Await.until("there are several volumes", VolumeCluster.LIMIT,
+        Await.until("several volumes exist", VolumeCluster.LIMIT,
                 () -> !http.assign(cluster.master()).id().volume().equals(first.id().volume()));
         Seed seed = new Seed(20);
         for (int i = 0; i < FILES; i++) {
@@ -57,13 +57,13 @@ class RepairTest {
     void copiesOfADeadServerAreRestoredAndShownEqual() throws Exception {
         VolumeCluster.Server dead = cluster.at(holders().first());
         dead.process().kill();
-        Await.until("the master misses the server", VolumeCluster.LIMIT, () -> !holders().contains(dead.address()));
+        Await.until("the master drops the dead server", VolumeCluster.LIMIT, () -> !holders().contains(dead.address()));
         EndedTool plan = shell("volume.fix.replication");
         assertThat(plan.code()).as(plan.err()).isZero();
-        assertThat(plan.out()).contains("has 1 of 2 copies").contains("-apply does them");
+        assertThat(plan.out()).contains("has 1 of 2 replicas").contains("use -apply to execute them");
         EndedTool applied = shell("lock; volume.fix.replication -apply; unlock");
         assertThat(applied.code()).as(applied.err()).isZero();
-        assertThat(applied.out()).contains(", equal: ");
+        assertThat(applied.out()).contains(" is in sync on ");
         everyFileHasTwoEqualCopies();
         assertThat(holders()).doesNotContain(dead.address());
     }
@@ -91,9 +91,9 @@ class RepairTest {
     private void everyFileHasTwoEqualCopies() throws Exception {
         assertThat(volumes()).hasSizeGreaterThan(1);
         for (String volume : volumes()) {
-            Await.until("volume " + volume + " has two copies", VolumeCluster.LIMIT, () -> cluster.locations(volume).size() == 2);
+            Await.until("volume " + volume + " has two replicas", VolumeCluster.LIMIT, () -> cluster.locations(volume).size() == 2);
             List<String> copies = cluster.locations(volume);
-            Await.until("both copies of volume " + volume + " are equal", VolumeCluster.LIMIT,
+            Await.until("both replicas of volume " + volume + " are identical", VolumeCluster.LIMIT,
                     () -> records(copies.get(0), volume).equals(records(copies.get(1), volume)));
         }
         for (Map.Entry<HttpFiles.Place, byte[]> file : files.entrySet()) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Copies on servers and in racks while clients write: a server is killed, and the master restores its copies without being asked. */
-@EnabledIfSystemProperty(named = "kelp.repair.load", matches = "true", disabledReason = "takes minutes; CONTRIBUTING.md has its command")
+@EnabledIfSystemProperty(named = "kelp.repair.load", matches = "true", disabledReason = "takes minutes; see CONTRIBUTING.md for the command")
 @ExtendWith(TestDirectories.class)
 class RepairUnderLoadTest {
     private static final int CLIENTS = 6;
@@ -31,7 +31,7 @@ class RepairUnderLoadTest {
             for (String name : List.of("one", "two", "three")) cluster.startServer(name, "r1");
             cluster.startServer("four", "r2");
             // A new cluster has one volume for a moment, which is not on every server.
-            HttpFiles.Place place = Await.value("a volume", VolumeCluster.LIMIT, () -> cluster.tryAssign("001"));
+            HttpFiles.Place place = Await.value("a file id is assigned", VolumeCluster.LIMIT, () -> cluster.tryAssign("001"));
             VolumeCluster.Server dead = cluster.at(place.url());
             ReplicatedLoad load = new ReplicatedLoad(cluster, http, List.of("001", "010"));
             load.start(CLIENTS, Seed.announced("repair under load"));
@@ -45,7 +45,7 @@ class RepairUnderLoadTest {
 
             dead.start();
             for (String volume : volumes(load)) {
-                Await.until("the server has volume " + volume + " only if it is one of two", VolumeCluster.LIMIT, () -> {
+                Await.until("the server keeps volume " + volume + " only if it holds one of the two replicas", VolumeCluster.LIMIT, () -> {
                     List<String> servers = cluster.locations(volume);
                     return servers.size() == 2
                             && servers.contains(dead.address()) == Files.exists(dead.data().resolve(volume + ".dat"));
@@ -53,7 +53,7 @@ class RepairUnderLoadTest {
             }
             awaitTwoEqualCopies(cluster, load, Set.of());
             everyFileIsOnBoth(http, cluster, load);
-            assertThat(http.get(cluster.master() + "/").text()).contains("Copies of volumes").contains("equal: ");
+            assertThat(http.get(cluster.master() + "/").text()).contains("Replicated volumes").contains(" in sync");
         }
     }
 
@@ -70,7 +70,7 @@ class RepairUnderLoadTest {
     /** @param without servers that have none of the copies */
     private static void awaitTwoEqualCopies(VolumeCluster cluster, ReplicatedLoad load, Set<String> without) throws InterruptedException {
         for (String volume : volumes(load)) {
-            Await.until("volume " + volume + " has two equal copies", VolumeCluster.LIMIT, () -> {
+            Await.until("volume " + volume + " has two identical replicas", VolumeCluster.LIMIT, () -> {
                 List<String> servers = cluster.locations(volume);
                 return servers.size() == 2 && servers.stream().noneMatch(without::contains)
                         && VolumeFileRecords.live(cluster.at(servers.get(0)).data(), volume)

@@ -41,11 +41,11 @@ class ReplicationTest {
     }
 
     private static HttpFiles.Place assign(String replication) throws InterruptedException {
-        return Await.value("a place for " + replication, VolumeCluster.LIMIT, () -> CLUSTER.tryAssign(replication));
+        return Await.value("a file id is assigned for replication " + replication, VolumeCluster.LIMIT, () -> CLUSTER.tryAssign(replication));
     }
 
     private static List<String> copies(HttpFiles.Place place) throws InterruptedException {
-        return Await.value("both copies of volume " + place.id().volume() + " are known", VolumeCluster.LIMIT, () -> {
+        return Await.value("both replicas of volume " + place.id().volume() + " are registered", VolumeCluster.LIMIT, () -> {
             List<String> urls = CLUSTER.locations(place.id().volume());
             return urls.size() == 2 ? Optional.of(urls) : Optional.empty();
         });
@@ -69,7 +69,7 @@ class ReplicationTest {
         load.start(CLIENTS, Seed.announced("replicated load"));
         awaitMore(load, 300);
         middle.process().kill();
-        Await.until("writes fail for want of a copy", VolumeCluster.LIMIT, () -> load.failures() > 5 || !load.errors().isEmpty());
+        Await.until("writes fail because a replica is down", VolumeCluster.LIMIT, () -> load.failures() > 5 || !load.errors().isEmpty());
         middle.start();
         awaitMore(load, 300);
         load.finish();
@@ -96,7 +96,7 @@ class ReplicationTest {
 
     private static void awaitMore(ReplicatedLoad load, int changes) throws InterruptedException {
         long before = load.acknowledged();
-        Await.until("changes go on", VolumeCluster.LIMIT,
+        Await.until("more changes are acknowledged", VolumeCluster.LIMIT,
                 () -> load.acknowledged() >= before + changes || !load.errors().isEmpty());
     }
 
@@ -112,7 +112,7 @@ class ReplicationTest {
         assertThat(HTTP.post(middle.address() + "/" + onlyMiddle.id() + "?type=replicate", "a/b", content).status()).isEqualTo(201);
 
         String check = "volume.check.disk -volumeId=" + onlyLeft.id().volume();
-        assertThat(EndedTool.run(DIRECTORY, check, "shell", "-master=" + CLUSTER.master()).code()).as("they differ").isEqualTo(1);
+        assertThat(EndedTool.run(DIRECTORY, check, "shell", "-master=" + CLUSTER.master()).code()).as("replicas differ").isEqualTo(1);
         EndedTool mended = EndedTool.run(
                 DIRECTORY, "lock; cluster.status; " + check + " -apply; unlock", "shell", "-master=" + CLUSTER.master());
         assertThat(mended.code()).as(mended.err()).isZero();
@@ -125,7 +125,7 @@ class ReplicationTest {
         // Overwrites the file with data of the same length, on one server only.
         byte[] later = new Seed(6).bytes(content.length);
         assertThat(HTTP.post(middle.address() + "/" + onlyLeft.id() + "?type=replicate", "a/b", later).status()).isEqualTo(201);
-        assertThat(EndedTool.run(DIRECTORY, check, "shell", "-master=" + CLUSTER.master()).code()).as("they differ again").isEqualTo(1);
+        assertThat(EndedTool.run(DIRECTORY, check, "shell", "-master=" + CLUSTER.master()).code()).as("replicas differ again").isEqualTo(1);
         mended = EndedTool.run(DIRECTORY, "lock; " + check + " -apply; unlock", "shell", "-master=" + CLUSTER.master());
         assertThat(mended.code()).as(mended.err()).isZero();
         assertThat(local(left.address(), onlyLeft).body()).isEqualTo(later);
@@ -146,15 +146,15 @@ class ReplicationTest {
             FullResponse answer = HTTP.post(server + "/" + second.id(), "a/b", small);
             assertThat(answer.status()).isEqualTo(500);
             assertThat(answer.text()).contains(middle.address());
-            assertThat(HTTP.post(server + "/" + second.id(), "a/b", large).status()).as("a large one").isEqualTo(500);
-            assertThat(HTTP.get(server + "/" + first.id()).body()).as("reads go on").isEqualTo(small);
-            assertThat(HTTP.delete(server + "/" + first.id()).status()).as("a delete").isEqualTo(500);
+            assertThat(HTTP.post(server + "/" + second.id(), "a/b", large).status()).as("large write").isEqualTo(500);
+            assertThat(HTTP.get(server + "/" + first.id()).body()).as("reads continue").isEqualTo(small);
+            assertThat(HTTP.delete(server + "/" + first.id()).status()).as("delete").isEqualTo(500);
         } finally {
             middle.goOn();
         }
-        Await.until("the write is repeated", VolumeCluster.LIMIT,
+        Await.until("the retried write succeeds", VolumeCluster.LIMIT,
                 () -> HTTP.post(server + "/" + second.id(), "a/b", large).status() / 100 == 2);
-        Await.until("the delete is repeated", VolumeCluster.LIMIT, () -> {
+        Await.until("the retried delete succeeds", VolumeCluster.LIMIT, () -> {
             int status = HTTP.delete(server + "/" + first.id()).status();
             return status == 202 || status == 404;
         });

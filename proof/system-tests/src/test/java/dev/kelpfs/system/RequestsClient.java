@@ -13,13 +13,13 @@ import java.util.TreeMap;
 final class RequestsClient implements RealClient {
     private static final String SCRIPT = "with_requests.py";
     private static final Map<String, String> TRIALS = new TreeMap<>(Map.of(
-            "form", "files=: a form, name kept",
+            "form", "files=: form, preserves the name",
             "raw", "put(data=file)",
             "generator", "put(data=generator): chunked",
             "json", "post(json=...)",
             "stream", "stream=True, Range",
-            "gzip", "takes gzip without being asked",
-            "redirect", "follows the master",
+            "gzip", "transparent gzip decompression",
+            "redirect", "follows the master's redirect",
             "conditions", "If-None-Match, head, delete"));
 
     @Override
@@ -30,7 +30,7 @@ final class RequestsClient implements RealClient {
     @Override
     public Optional<String> missing() {
         return python().isPresent() ? Optional.empty()
-                : Optional.of("no python3 that has requests is installed (Debian: python3-requests, PyPI: requests)");
+                : Optional.of("python3 with requests is not installed (Debian: python3-requests, PyPI: requests)");
     }
 
     @Override

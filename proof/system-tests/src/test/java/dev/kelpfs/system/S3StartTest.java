@@ -65,7 +65,7 @@ class S3StartTest {
             receiver.takeEvents();
             server.start();
 
-            assertThat(printed(server.process(), KEY_ID)).as("the key stays").isEqualTo(id);
+            assertThat(printed(server.process(), KEY_ID)).as("the key is unchanged").isEqualTo(id);
             try (S3Client client = client(server.process(), printed(server.process(), ENDPOINT))) {
                 assertThat(client.getObjectAsBytes(request -> request.bucket("first-bucket").key("notes/monday.txt")).asUtf8String())
                         .isEqualTo("rain at noon");
@@ -84,22 +84,22 @@ class S3StartTest {
         try {
             for (int i = 0; i < SERVERS; i++) servers.add(startOneOfThree(directory, ports, i));
             for (ManagedProcess server : servers) printed(server, ENDPOINT);
-            Await.until("all have one key", Await.LONGEST, () -> servers.stream().map(S3StartTest::lastKey).distinct().count() == 1);
+            Await.until("all servers agree on one key", Await.LONGEST, () -> servers.stream().map(S3StartTest::lastKey).distinct().count() == 1);
             String id = lastKey(servers.getFirst());
             try (S3Client client = client(servers.getFirst(), printed(servers.getFirst(), ENDPOINT))) {
                 client.createBucket(request -> request.bucket("first-bucket"));
                 client.putObject(request -> request.bucket("first-bucket").key("notes/monday.txt"), RequestBody.fromString("rain at noon"));
             }
             try (S3Client client = client(servers.getLast(), printed(servers.getLast(), ENDPOINT))) {
-                Await.until("the others have heard of it", Await.LONGEST, () -> keys(client).equals(List.of("notes/monday.txt")));
+                Await.until("the object is visible on the other servers", Await.LONGEST, () -> keys(client).equals(List.of("notes/monday.txt")));
                 servers.getFirst().kill();
                 assertThat(text(client, "notes/monday.txt")).isEqualTo("rain at noon");
                 client.putObject(request -> request.bucket("first-bucket").key("notes/tuesday.txt"), RequestBody.fromString("sun"));
             }
             servers.set(0, startOneOfThree(directory, ports, 0));
-            assertThat(printed(servers.getFirst(), KEY_ID)).as("the key stays").isEqualTo(id);
+            assertThat(printed(servers.getFirst(), KEY_ID)).as("the key is unchanged").isEqualTo(id);
             try (S3Client client = client(servers.getFirst(), printed(servers.getFirst(), ENDPOINT))) {
-                assertThat(text(client, "notes/tuesday.txt")).as("what came meanwhile").isEqualTo("sun");
+                assertThat(text(client, "notes/tuesday.txt")).as("object written during the outage").isEqualTo("sun");
             }
         } finally {
             servers.forEach(ManagedProcess::close);

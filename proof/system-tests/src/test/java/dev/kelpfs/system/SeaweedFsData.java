@@ -64,7 +64,7 @@ final class SeaweedFsData {
             assertThat(grows ? Arrays.copyOf(now, file.getValue().length) : now).as(file.getKey().toString()).isEqualTo(file.getValue());
         }
         try (Stream<Path> files = Files.list(directory.resolve("filerldb2"))) {
-            assertThat(files).as("databases of the filer").hasSize(8);
+            assertThat(files).as("filer databases").hasSize(8);
         }
     }
 }

@@ -32,7 +32,7 @@ class SeveralFilersKillTest {
         ManagedProcess filer = ManagedProcess.start(WeedLauncher.plan("filer-" + number, directory.path(), List.of(
                 "filer", "-ip=" + HOST, "-master=" + master, "-port=" + ports.http(), "-filerGroup=main",
                 "-defaultStoreDir=" + directory.resolve("names-" + number))));
-        filer.awaitUntil("it is well", WeedServer.START_LIMIT, () -> http.get(HOST + ":" + ports.http() + "/healthz").status() == 200);
+        filer.awaitUntil("the filer is healthy", WeedServer.START_LIMIT, () -> http.get(HOST + ":" + ports.http() + "/healthz").status() == 200);
         return filer;
     }
 
@@ -59,9 +59,9 @@ class SeveralFilersKillTest {
                     return null;
                 }));
             }
-            Await.until("some files are there", Await.LONGEST, () -> done.get() > OPERATIONS / 3);
+            Await.until("some operations complete", Await.LONGEST, () -> done.get() > OPERATIONS / 3);
             filers.get(2).signal(Signal.STOP);
-            Await.until("more files are there", Await.LONGEST, () -> done.get() > OPERATIONS);
+            Await.until("more operations complete", Await.LONGEST, () -> done.get() > OPERATIONS);
             filers.get(1).kill();
             running.get(0).get();
             filers.get(2).signal(Signal.CONT);
@@ -69,12 +69,12 @@ class SeveralFilersKillTest {
             filers.set(1, start(directory, http, server.master(), 1, ports.get(1)));
 
             for (FilerUser user : users) user.findsItsFiles();
-            Await.until("all filers are equal", Await.LONGEST, () ->
+            Await.until("all filers are in sync", Await.LONGEST, () ->
                     EndedTool.run(directory, "cluster.filers -compare=/", "shell", "-filerGroup=main", "-master=" + server.master())
                             .code() == 0);
             for (int i = 0; i < FILERS; i++) {
                 String home = "/user-" + i;
-                assertThat(trees.get((i + 1) % FILERS).all(home)).as(home + " at another filer").isEqualTo(trees.get(i).all(home));
+                assertThat(trees.get((i + 1) % FILERS).all(home)).as(home + " on another filer").isEqualTo(trees.get(i).all(home));
             }
         } finally {
             filers.forEach(ManagedProcess::close);

@@ -30,7 +30,7 @@ class ShellAndOfflineTest {
                     + " -volumeId=" + volume + " -readonly; unlock; nonsense", "shell", "-master=" + server.master());
             assertThat(shell.code()).as(shell.err()).isEqualTo(1);
             assertThat(shell.err()).isEqualTo("unknown command: nonsense\n");
-            assertThat(shell.out()).contains("... ok round trip", "volume " + volume + " on " + server.volume() + " is readonly now");
+            assertThat(shell.out()).contains("... ok round trip", "volume " + volume + " on " + server.volume() + " is now readonly");
             assertThat(http.delete(url).status()).as("deleting from a read-only volume").isGreaterThanOrEqualTo(400);
 
             // The master learns this from the next heartbeat.

@@ -40,7 +40,7 @@ class SlowClientsTest {
     @ParameterizedTest
     @EnumSource(SlowClientBehavior.class)
     void slowClientsDoNotDelayOthers(SlowClientBehavior way, TestDirectory directory) throws Exception {
-        assumeThat(openFiles()).as("open files that this machine allows a process (ulimit -Hn)").isGreaterThan(2 * CLIENTS);
+        assumeThat(openFiles()).as("open file limit (ulimit -Hn)").isGreaterThan(2 * CLIENTS);
         try (PortPair metrics = PortPair.reserve(); HttpFiles http = new HttpFiles(TIMEOUT);
                 WeedServer server = new WeedServer(directory, http, "-metricsPort=" + metrics.http()).start()) {
             String volume = server.volume();
@@ -57,7 +57,7 @@ class SlowClientsTest {
             String[] address = volume.split(":");
             InetSocketAddress at = new InetSocketAddress(address[0], Integer.parseInt(address[1]));
             try (SlowClients slow = SlowClients.open(at, CLIENTS, way.opening(stored, large, packed, free), 'x')) {
-                Await.until("all are there", TIMEOUT, () -> slow.begun() + slow.ended() >= CLIENTS);
+                Await.until("all slow clients are connected", TIMEOUT, () -> slow.begun() + slow.ended() >= CLIENTS);
                 for (int i = 0; i < ROUNDS; i++) {
                     FullResponse read = http.get(volume + "/" + stored);
                     assertThat(read.status()).isEqualTo(200);

@@ -27,7 +27,7 @@ final class SpreadCluster implements AutoCloseable {
     private static final int MACHINES = 250;
 
     /** States of a volume server on the status page. */
-    private static final Pattern NOT_CONNECTED = Pattern.compile("presumed|reachable|silent|that are down");
+    private static final Pattern NOT_CONNECTED = Pattern.compile("presumed|reachable, but|silent|Offline volume servers");
 
     private final TestDirectory directory;
     private final HttpFiles http;
@@ -120,7 +120,7 @@ final class SpreadCluster implements AutoCloseable {
 
     /** Waits until one of these masters reports to be the leader. */
     Machine awaitLeader(List<Machine> of) throws InterruptedException {
-        return Await.value("one of " + of + " leads", LIMIT, () -> {
+        return Await.value("one of " + of + " becomes leader", LIMIT, () -> {
             for (Machine master : of) {
                 if (status(master).map(status -> status.path("IsLeader").asBoolean(false)).orElse(false)) return Optional.of(master);
             }
@@ -143,20 +143,20 @@ final class SpreadCluster implements AutoCloseable {
 
     /** Waits until this master has joined the cluster and knows the leader. */
     void awaitMember(Machine master) throws InterruptedException {
-        Await.until(master + " takes part", LIMIT, () -> status(master).map(status ->
+        Await.until(master + " has joined the cluster", LIMIT, () -> status(master).map(status ->
                 !status.path("Leader").asString("").isEmpty() && status.path("WaitsFor").asString("").isEmpty()).orElse(false));
     }
 
     /** Waits until the cluster is healthy: all masters report the same leader, and all volume servers are connected to it. */
     void awaitWhole() throws InterruptedException {
         for (Machine master : masters) awaitMember(master);
-        Await.until("all masters name one leader", LIMIT, () -> {
+        Await.until("all masters report the same leader", LIMIT, () -> {
             List<String> named = new ArrayList<>();
             for (Machine master : masters) named.add(status(master).map(status -> status.path("Leader").asString("")).orElse(""));
             return named.stream().distinct().count() == 1;
         });
         for (Machine master : masters) {
-            Await.until(master + " knows all volume servers by the leader", LIMIT, () -> {
+            Await.until(master + " lists all volume servers as connected", LIMIT, () -> {
                 String page = http.get(master.address() + "/").text();
                 return volumeServers.stream().allMatch(server -> page.contains(server.address())) && !NOT_CONNECTED.matcher(page).find();
             });

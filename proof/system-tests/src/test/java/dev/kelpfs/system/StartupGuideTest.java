@@ -49,7 +49,7 @@ class StartupGuideTest {
                 servers.push(ManagedProcess.start(WeedLauncher.plan(name, directory.path(), List.of(here.split(" ")))));
             }
             String address = "localhost:" + filer.http();
-            servers.element().awaitUntil("the filer is well", WeedServer.START_LIMIT,
+            servers.element().awaitUntil("the filer is healthy", WeedServer.START_LIMIT,
                     () -> files.get(address + "/healthz").status() == 200);
             URI file = URI.create("http://" + address + "/started/by/units");
             HttpRequest put = HttpRequest.newBuilder(file).PUT(BodyPublishers.ofString("hello")).build();

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Random changes in two clusters, of which one is paused for a time, while the program that keeps them equal is killed again and again.
  * Afterwards both have the same files. The seed repeats the changes, not the moments.
  */
-@EnabledIfSystemProperty(named = "kelp.sync.changes", matches = "\\d+", disabledReason = "takes minutes; CONTRIBUTING.md has its command")
+@EnabledIfSystemProperty(named = "kelp.sync.changes", matches = "\\d+", disabledReason = "takes minutes; see CONTRIBUTING.md for the command")
 @ExtendWith(TestDirectories.class)
 class SyncSoakTest {
     private static final int CHANGES = Integer.getInteger("kelp.sync.changes", 0);
@@ -70,7 +70,7 @@ class SyncSoakTest {
     private static void awaitEqual(ManagedProcess sync, FilerTree a, FilerTree b) throws InterruptedException {
         for (int wait = 1; ; wait++) {
             try {
-                sync.awaitUntil("both clusters are equal", Await.LONGEST, () -> {
+                sync.awaitUntil("both clusters are in sync", Await.LONGEST, () -> {
                     Map<String, String> all = a.all("/s");
                     return !all.isEmpty() && all.equals(b.all("/s"));
                 });
@@ -86,7 +86,7 @@ class SyncSoakTest {
         int before = othersChanges.get();
         paused.process().signal(Signal.STOP);
         try {
-            sync.awaitUntil("the other side goes on", Await.LONGEST,
+            sync.awaitUntil("the other side makes progress", Await.LONGEST,
                     () -> othersChanges.get() >= Math.min(CHANGES / 2, before + CHANGES / 10));
         } finally {
             paused.process().signal(Signal.CONT);

@@ -78,8 +78,8 @@ class SyncTest {
     }
 
     private static void aChangeThatAlwaysFailsIsSetApart(Clusters clusters) throws Exception {
-        Pattern setApart = Pattern.compile(Receiver.UNBEARABLE + " failed and will be tried again: .* answered 500");
-        clusters.serverA.process().awaitUntil("the change is set apart, as others are taken", Await.LONGEST, () -> {
+        Pattern setApart = Pattern.compile(Receiver.UNBEARABLE + " failed and will be retried: .* returned 500");
+        clusters.serverA.process().awaitUntil("the failing change is deferred while others are accepted", Await.LONGEST, () -> {
             clusters.a.put("/told/next", "taken");
             return clusters.serverA.process().log().find(setApart).isPresent();
         });
@@ -112,8 +112,8 @@ class SyncTest {
                     "kelp_sync_applied_total\\{source=\"" + clusters.a.filer() + "\"," + target + "} [1-9]");
             assertThat(clusters.a.content("/s/both")).isEqualTo("later");
             assertThat(clusters.a.content("/s/clash/below")).isEqualTo("in a directory");
-            assertThat(sync.log().find(Pattern.compile("offset could not be stored"))).isEmpty();
-            sync.awaitLine(Pattern.compile(lost + " failed and will be tried again: "), Await.LONGEST);
+            assertThat(sync.log().find(Pattern.compile("failed to store the offset"))).isEmpty();
+            sync.awaitLine(Pattern.compile(lost + " failed and will be retried: "), Await.LONGEST);
             clusters.a.delete(lost);
         }
     }
@@ -154,7 +154,7 @@ class SyncTest {
         assertThat(clusters.b.all("/saved")).isEqualTo(clusters.a.all("/saved"));
         EndedTool again = EndedTool.run(clusters.directory, "", restore);
         assertThat(again.code()).isEqualTo(1);
-        assertThat(again.err()).contains("the cluster has volumes already");
+        assertThat(again.err()).contains("the cluster already has volumes");
     }
 
     /** Without the program that keeps them equal. */
@@ -186,25 +186,25 @@ class SyncTest {
     private static void oneSideFollowsFromATimeOn(Clusters clusters) throws Exception {
         clusters.a.put("/from/early", "1");
         long start = System.currentTimeMillis() + 1;
-        Await.until("the clock goes on", Await.LONGEST, () -> System.currentTimeMillis() > start);
+        Await.until("the clock advances", Await.LONGEST, () -> System.currentTimeMillis() > start);
         clusters.a.put("/from/late", "2");
         clusters.a.put("/from/deleted", "3");
         clusters.b.put("/to/own", "4");
         try (ManagedProcess sync = clusters.run("one-way", clusters.both("filer.sync -a"),
                 "-isActivePassive", "-a.filerProxy", "-b.filerProxy", "-a.path=/from", "-b.path=/to", "-a.fromTsMs=" + start)) {
-            sync.awaitUntil("the later files are there", Await.LONGEST, () -> clusters.b.content("/to/deleted").equals("3"));
+            sync.awaitUntil("the later files are replicated", Await.LONGEST, () -> clusters.b.content("/to/deleted").equals("3"));
             clusters.a.delete("/from/deleted");
-            sync.awaitUntil("the later changes are there", Await.LONGEST,
+            sync.awaitUntil("the later changes are replicated", Await.LONGEST,
                     () -> clusters.b.all("/to").equals(Map.of("/to/late", "2", "/to/own", "4")));
             // As the console does.
             String copy = "/topics/.system/kelp/copies/" + clusters.b.filer().replace(':', '_') + "_from";
             clusters.a.put(copy + ".wanted", "{\"paused\": true}");
-            sync.awaitUntil("it pauses", Await.LONGEST, () -> clusters.a.content(copy + ".json").contains("\"paused\":true"));
+            sync.awaitUntil("the sync pauses", Await.LONGEST, () -> clusters.a.content(copy + ".json").contains("\"paused\":true"));
             clusters.a.put("/from/paused", "5");
-            sync.awaitUntil("the change waits", Await.LONGEST, () -> clusters.a.content(copy + ".json").contains("\"pending\":1"));
+            sync.awaitUntil("the change is pending", Await.LONGEST, () -> clusters.a.content(copy + ".json").contains("\"pending\":1"));
             assertThat(clusters.b.all("/to")).hasSize(2);
             clusters.a.put(copy + ".wanted", "{\"paused\": false}");
-            sync.awaitUntil("it goes on", Await.LONGEST, () -> clusters.b.content("/to/paused").equals("5"));
+            sync.awaitUntil("the sync resumes", Await.LONGEST, () -> clusters.b.content("/to/paused").equals("5"));
         }
         assertThat(clusters.a.all("/from")).isEqualTo(Map.of("/from/early", "1", "/from/late", "2", "/from/paused", "5"));
     }
@@ -219,7 +219,7 @@ class SyncTest {
     }
 
     private static void awaitEqual(Clusters clusters, ManagedProcess sync) throws Exception {
-        sync.awaitUntil("both clusters are equal", Await.LONGEST, () -> {
+        sync.awaitUntil("both clusters are in sync", Await.LONGEST, () -> {
             Map<String, String> all = clusters.a.all("/s");
             return all.size() > 1 && all.equals(clusters.b.all("/s"));
         });
@@ -282,12 +282,12 @@ class SyncTest {
         try (ManagedProcess saving = clusters.run("backup-s3", command, "-filerPath=/kept")) {
             saving.awaitUntil("the file is in the bucket", Await.LONGEST,
                     () -> clusters.b.content("/buckets/backup/kelp/dir/first").equals("1"));
-            saving.awaitUntil("what cannot be decrypted is named", Await.LONGEST,
-                    () -> saving.log().find(Pattern.compile("/kept/shut failed and will be tried again: .*")).isPresent());
+            saving.awaitUntil("the decryption failure is logged", Await.LONGEST,
+                    () -> saving.log().find(Pattern.compile("/kept/shut failed and will be retried: .*")).isPresent());
             assertThat(clusters.b.content("/buckets/backup/kelp/shut")).isEmpty();
             clusters.a.put("/kept/next", "2");
             clusters.a.delete("/kept/dir/first");
-            saving.awaitUntil("the bucket follows", Await.LONGEST, () -> clusters.b.content("/buckets/backup/kelp/next").equals("2")
+            saving.awaitUntil("the bucket catches up", Await.LONGEST, () -> clusters.b.content("/buckets/backup/kelp/next").equals("2")
                     && clusters.b.content("/buckets/backup/kelp/dir/first").isEmpty());
         }
         assertThat(clusters.b.content("/buckets/backup/other")).isEqualTo("stays");
@@ -312,7 +312,7 @@ class SyncTest {
         EndedTool mounted = EndedTool.run(clusters.directory, configure + "\nremote.configure\n" + mount,
                 "shell", "-master=" + clusters.serverA.master());
         assertThat(mounted.code()).as(mounted.err()).isZero();
-        assertThat(mounted.out()).contains("1 new").doesNotContain(secret, key);
+        assertThat(mounted.out()).contains("1 created").doesNotContain(secret, key);
         EndedTool read = EndedTool.run(clusters.directory, "", "filer.cat", "http://" + clusters.a.filer() + "/near/dir/far.txt");
         assertThat(read.out()).as(read.err()).isEqualTo("never seen here");
         assertThat(clusters.a.content("/near/dir/far.txt")).isEqualTo("never seen here");
@@ -321,7 +321,7 @@ class SyncTest {
         try (ManagedProcess writing = clusters.run("write-back", writeBack)) {
             clusters.a.put("/near/made-here.txt", "for the cloud");
             assertThat(clusters.a.move("/near/dir/far.txt", "/near/moved.txt")).isTrue();
-            writing.awaitUntil("the bucket has both", Await.LONGEST, () ->
+            writing.awaitUntil("both changes reach the bucket", Await.LONGEST, () ->
                     clusters.b.content("/buckets/photos/made-here.txt").equals("for the cloud")
                             && clusters.b.content("/buckets/photos/moved.txt").equals("never seen here")
                             && clusters.b.content("/buckets/photos/dir/far.txt").isEmpty());
@@ -331,13 +331,13 @@ class SyncTest {
         try (ManagedProcess gateway = clusters.run("gateway", command, "-createBucketWithRandomSuffix=false", "-o=json")) {
             gateway.awaitLine(Pattern.compile("\"target\":\"remote buckets\""), Await.LONGEST);
             clusters.a.put("/buckets/fresh/dir/f.txt", "in a new bucket");
-            gateway.awaitUntil("the new bucket is there, too", Await.LONGEST,
+            gateway.awaitUntil("the new bucket is created remotely", Await.LONGEST,
                     () -> clusters.b.content("/buckets/fresh/dir/f.txt").equals("in a new bucket"));
-            gateway.awaitUntil("the file knows its object", Await.LONGEST,
+            gateway.awaitUntil("the file records its remote object", Await.LONGEST,
                     () -> clusters.a.details("/buckets/fresh/dir").contains("kelp.remote-object"));
             clusters.a.delete("/buckets/fresh");
             clusters.a.put("/buckets/fresh/dir/f.txt", "in another bucket of that name");
-            gateway.awaitLine(Pattern.compile("\"reason\":\"the bucket fresh at cloud1 has objects already"), Await.LONGEST);
+            gateway.awaitLine(Pattern.compile("\"reason\":\"bucket fresh on cloud1 already contains objects"), Await.LONGEST);
             assertThat(clusters.b.content("/buckets/fresh/dir/f.txt")).isEqualTo("in a new bucket");
         }
     }

@@ -43,7 +43,7 @@ class ThreeServersTest {
                     "volume", "-ip=" + HOST, "-port=" + ports.get(i).http(), "-dir=" + directory.resolve("data" + i),
                     "-mserver=" + server(0), "-rack=r" + (i == SERVERS ? 2 : 1), "-max=50", "-preStopSeconds=0"))));
         }
-        processes.getFirst().awaitUntil("all three servers are known", LIMIT, () -> servers().size() == SERVERS);
+        processes.getFirst().awaitUntil("all three servers are registered", LIMIT, () -> servers().size() == SERVERS);
     }
 
     @AfterEach
@@ -64,7 +64,7 @@ class ThreeServersTest {
 
     private void copiesAreSpreadAsTheDigitsSay() throws Exception {
         assertThat(http.get(server(0) + "/vol/grow?replication=010&collection=spread&count=6").status()).isEqualTo(200);
-        Await.until("every copy of the collection is there", LIMIT, () -> places("spread").size() == 12);
+        Await.until("all replicas in the collection exist", LIMIT, () -> places("spread").size() == 12);
         for (List<String> racks : racksByVolume("spread")) assertThat(racks).containsExactlyInAnyOrder("r1", "r2");
         FullResponse impossible = http.get(server(0) + "/dir/assign?replication=100");
         assertThat(impossible.status()).isEqualTo(406);
@@ -94,8 +94,8 @@ class ThreeServersTest {
         assertThat(http.get(server(0) + "/col/delete?collection=doomed").status()).isEqualTo(204);
         assertThat(http.get(url).status()).isEqualTo(404);
         // A heartbeat from before the deletion may come late, and name the volumes once more.
-        Await.until("the master knows no volume of it", LIMIT, () -> places("doomed").isEmpty());
-        Await.until("it is unknown", LIMIT, () -> http.get(server(0) + "/col/delete?collection=doomed").status() == 400);
+        Await.until("the master lists no volumes for the collection", LIMIT, () -> places("doomed").isEmpty());
+        Await.until("the collection is unknown", LIMIT, () -> http.get(server(0) + "/col/delete?collection=doomed").status() == 400);
     }
 
     private void vacuumGivesBackWhatWasDeleted() throws Exception {
@@ -103,14 +103,14 @@ class ThreeServersTest {
         List<String> fids = new ArrayList<>();
         for (int i = 0; i < 30; i++) fids.add(submit("?collection=dirty", content));
         for (String fid : fids.subList(0, 25)) assertThat(http.delete(url(fid)).status()).isEqualTo(202);
-        Await.until("the master hears of the garbage", LIMIT, () -> sizes("dirty", "DeletedByteCount") > 0
+        Await.until("the master learns of the garbage", LIMIT, () -> sizes("dirty", "DeletedByteCount") > 0
                 && sizes("dirty", "DeleteCount") == 25);
         long before = sizes("dirty", "Size");
         FullResponse vacuumed = http.get(server(0) + "/vol/vacuum?garbageThreshold=0.01");
         assertThat(vacuumed.status()).as(vacuumed.toString()).isEqualTo(200);
         // A late heartbeat may still have the old size.
-        Await.until("the space is given back", LIMIT, () -> sizes("dirty", "Size") < before / 3);
-        Await.until("beats say the same", LIMIT, () -> sizes("dirty", "DeleteCount") == 0);
+        Await.until("the space is reclaimed", LIMIT, () -> sizes("dirty", "Size") < before / 3);
+        Await.until("heartbeats report no garbage", LIMIT, () -> sizes("dirty", "DeleteCount") == 0);
         for (String fid : fids.subList(25, 30)) assertThat(http.get(url(fid)).body()).isEqualTo(content);
         for (String fid : fids.subList(0, 25)) assertThat(http.get(url(fid)).status()).isEqualTo(404);
     }

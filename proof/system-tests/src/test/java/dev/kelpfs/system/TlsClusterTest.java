@@ -96,29 +96,29 @@ class TlsClusterTest {
                 ManagedProcess first = startVolume(directory, 1);
                 ManagedProcess second = startVolume(directory, 2);
                 KelpClient kelp = KelpClient.connect(options.withRetryTimeout(Duration.ofSeconds(1)))) {
-            StoredFile stored = Await.value("a file is stored with its copy", LIMIT, () -> tryPut(kelp, content));
+            StoredFile stored = Await.value("a replicated file is stored", LIMIT, () -> tryPut(kelp, content));
             for (int server = 1; server <= 2; server++) {
                 String url = address(server) + "/" + stored.id();
                 assertThat(curl(directory, "https://" + url, "--cacert", "ca.crt", "--cert", "client.crt", "--key", "client.key"))
-                        .as("the copy at server %d", server).isEqualTo("0 200 100000");
+                        .as("replica on server %d", server).isEqualTo("0 200 100000");
                 assertThat(curl(directory, "https://" + url, "--cacert", "ca.crt")).as("without a certificate").doesNotStartWith("0 ");
-                assertThat(curl(directory, "http://" + url)).as("in plain text").startsWith("0 400 ");
+                assertThat(curl(directory, "http://" + url)).as("over plain HTTP").startsWith("0 400 ");
             }
             String assign = "https://" + address(0) + "/dir/assign";
-            assertThat(curl(directory, assign, "--cacert", "ca.crt")).as("the master asks nobody for certificates").startsWith("0 200 ");
+            assertThat(curl(directory, assign, "--cacert", "ca.crt")).as("the master does not require client certificates").startsWith("0 200 ");
             try (KelpClient stranger = KelpClient.connect(plain.withRetryTimeout(Duration.ZERO))) {
                 assertThatThrownBy(stranger::settings).isInstanceOf(KelpException.class);
             }
 
             write(directory, "10.9.8.7");
             List.of(master, first, second).forEach(process -> process.signal(Signal.HUP));
-            master.awaitUntil("the master asks for other addresses", LIMIT,
+            master.awaitUntil("the master applies the new white list", LIMIT,
                     () -> curl(directory, assign, "--cacert", "ca.crt").startsWith("0 401 "));
-            first.awaitUntil("a volume server does, too", LIMIT, () -> curl(directory, "https://" + address(1) + ABSENT,
+            first.awaitUntil("the volume server applies the new white list", LIMIT, () -> curl(directory, "https://" + address(1) + ABSENT,
                     "--cacert", "ca.crt", "--cert", "client.crt", "--key", "client.key", "-X", "DELETE").startsWith("0 401 "));
             assertThat(curl(directory, "https://" + address(1) + "/" + stored.id(), "--cacert", "ca.crt", "--cert", "client.crt", "--key",
-                    "client.key")).as("reads of files are free").isEqualTo("0 200 100000");
-            assertThatThrownBy(kelp::settings).as("gRPC has the same list").hasMessageContaining("white list");
+                    "client.key")).as("file reads are unrestricted").isEqualTo("0 200 100000");
+            assertThatThrownBy(kelp::settings).as("gRPC uses the same white list").hasMessageContaining("white list");
         }
     }
 

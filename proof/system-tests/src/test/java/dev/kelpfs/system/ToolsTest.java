@@ -65,7 +65,7 @@ class ToolsTest {
         EndedTool stored = weed("upload", "-collection=lists", small.toString(), large.toString(), empty.toString());
 
         assertThat(stored.code()).as(stored.err()).isZero();
-        assertThat(stored.err()).as("quiet in a pipe").isEmpty();
+        assertThat(stored.err()).as("no progress output when piped").isEmpty();
         assertThat(stored.out().lines()).hasSize(1);
         JsonNode list = stored.json();
         assertThat(list).hasSize(3);
@@ -84,7 +84,7 @@ class ToolsTest {
         assertThat(Files.getLastModifiedTime(directory.resolve("out/large.bin")).toInstant().getEpochSecond())
                 .isEqualTo(Files.getLastModifiedTime(large).toInstant().getEpochSecond());
         try (Stream<Path> files = Files.list(directory.resolve("out"))) {
-            assertThat(files.filter(each -> Files.exists(each) && each.toFile().length() == 0)).as("the empty one").hasSize(1);
+            assertThat(files.filter(each -> Files.exists(each) && each.toFile().length() == 0)).as("the empty file").hasSize(1);
         }
     }
 
@@ -98,12 +98,12 @@ class ToolsTest {
 
         Files.createSymbolicLink(directory.resolve("d/gone.txt"), Path.of("nowhere"));
         EndedTool incomplete = weed("upload", "-dir=d", "-include=*.txt");
-        assertThat(incomplete.code()).as("a copy that lacks something says so").isEqualTo(1);
-        assertThat(incomplete.err()).contains("gone.txt was not stored: it is a link to nothing");
+        assertThat(incomplete.code()).as("an incomplete upload fails").isEqualTo(1);
+        assertThat(incomplete.err()).contains("failed to upload d/gone.txt: dangling symlink");
         assertThat(incomplete.out().lines()).hasSize(3);
         Files.delete(directory.resolve("d/gone.txt"));
         Files.createSymbolicLink(directory.resolve("d/out.txt"), file("elsewhere", new byte[1]));
-        assertThat(weed("upload", "-dir=d", "-include=*.txt").err()).contains("out.txt was not stored: it is a link out of d");
+        assertThat(weed("upload", "-dir=d", "-include=*.txt").err()).contains("failed to upload d/out.txt: symlink points outside d");
 
         byte[] piped = new Seed(12).bytes(5_000_000);
         EndedTool fromPipe = weed(piped, "upload", "-");
@@ -117,16 +117,16 @@ class ToolsTest {
 
         EndedTool stored = weed("upload", "nowhere.txt", there.toString());
         assertThat(stored.code()).isEqualTo(1);
-        assertThat(stored.err()).contains("nowhere.txt was not stored: there is no file");
-        assertThat(stored.json().get(0).get("error").asString()).contains("there is no file");
+        assertThat(stored.err()).contains("failed to upload nowhere.txt: no such file");
+        assertThat(stored.json().get(0).get("error").asString()).contains("no such file");
         String fid = stored.json().get(1).get("fid").asString();
 
         EndedTool fetched = weed("download", "-dir=some", "7777,0163703700", fid, "nonsense");
         assertThat(fetched.code()).isEqualTo(1);
         assertThat(fetched.out().lines()).hasSize(2).first().asString()
-                .startsWith("Download Error:  7777,0163703700 there is no such file");
+                .startsWith("Download Error:  7777,0163703700 file not found");
         assertThat(directory.resolve("some")).isDirectoryContaining("glob:**there.txt");
-        assertThat(directory.resolve("some")).as("nothing empty is left for what is missing")
+        assertThat(directory.resolve("some")).as("no empty file is left for a failed download")
                 .isDirectoryNotContaining("glob:**{7777,part}*");
     }
 

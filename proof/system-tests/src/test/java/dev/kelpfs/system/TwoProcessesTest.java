@@ -67,14 +67,14 @@ class TwoProcessesTest {
                 store(place, content);
                 volume.kill();
             }
-            Await.until("the master no longer assigns to the dead", LIMIT,
+            Await.until("the master stops assigning to the dead server", LIMIT,
                     () -> http.get(master() + "/dir/assign").status() != 200);
             try (ManagedProcess volume = startVolume(directory)) {
                 assertThat(http.get(url(place)).body()).isEqualTo(content);
                 store(http.assign(master()), content);
-                assertThat(volume.stop(LIMIT)).as("exit code of the volume server").isZero();
+                assertThat(volume.stop(LIMIT)).as("volume server exit code").isZero();
             }
-            assertThat(master.stop(LIMIT)).as("exit code of the master").isZero();
+            assertThat(master.stop(LIMIT)).as("master exit code").isZero();
         }
     }
 
@@ -88,7 +88,7 @@ class TwoProcessesTest {
             assertThat(volume.isAlive() && master.isAlive()).isTrue();
         }
         try (ManagedProcess volume = startVolume(directory)) {
-            assertThat(http.get(url(place)).body()).as("read without any master").isEqualTo(content);
+            assertThat(http.get(url(place)).body()).as("read without a master").isEqualTo(content);
             try (ManagedProcess master = startMaster(directory)) {
                 store(http.assign(master()), content);
                 assertThat(volume.isAlive() && master.isAlive()).isTrue();
@@ -99,7 +99,7 @@ class TwoProcessesTest {
     private ManagedProcess startMaster(TestDirectory directory) throws InterruptedException {
         ManagedProcess process = ManagedProcess.start(WeedLauncher.plan("master", directory.path(), List.of(
                 "master", "-ip=" + HOST, "-port=" + masterPorts.http(), "-mdir=" + directory.resolve("mdir"))));
-        process.awaitUntil("the master is well", LIMIT, () -> http.get(master() + "/cluster/healthz").status() == 200);
+        process.awaitUntil("the master is healthy", LIMIT, () -> http.get(master() + "/cluster/healthz").status() == 200);
         return process;
     }
 
@@ -107,7 +107,7 @@ class TwoProcessesTest {
         ManagedProcess process = ManagedProcess.start(WeedLauncher.plan("volume", directory.path(), List.of(
                 "volume", "-ip=" + HOST, "-port=" + volumePorts.http(), "-dir=" + directory.resolve("data"),
                 "-mserver=" + master(), "-preStopSeconds=0")));
-        process.awaitUntil("the volume server is well", LIMIT, () -> http.get(volume() + "/healthz").status() == 200);
+        process.awaitUntil("the volume server is healthy", LIMIT, () -> http.get(volume() + "/healthz").status() == 200);
         return process;
     }
 

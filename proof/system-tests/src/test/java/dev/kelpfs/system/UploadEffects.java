@@ -47,7 +47,7 @@ record UploadEffects(String name, List<Option> options) {
     static final List<UploadEffects> TABLE = List.of(
             of("ts", draft -> draft.query.put("ts", Long.toString(TIME)), header("Last-Modified", "Tue, 14 Nov 2023 22:13:20 GMT")),
             of("ttl", draft -> draft.query.put("ttl", "3d"),
-                    stored -> stored.ttl == 3 * 256 + 3 ? "" : "the record has the time to live " + stored.ttl),
+                    stored -> stored.ttl == 3 * 256 + 3 ? "" : "the record has TTL " + stored.ttl),
             of("fsync", draft -> draft.query.put("fsync", "true"),
                     // Only a loss of power shows it: DurabilityTest has a disk that forgets.
                     stored -> ""),
@@ -65,13 +65,13 @@ record UploadEffects(String name, List<Option> options) {
 
     /** Options without effect, and the reason. */
     static final Map<String, String> IGNORED = Map.of(
-            "Cache-Control", "it is about the request; Seaweed-Cache-Control is kept with the file",
-            "Expires", "as Cache-Control",
+            "Cache-Control", "applies to the request; Seaweed-Cache-Control is stored with the file",
+            "Expires", "see Cache-Control",
             "Content-Digest", "RFC 9530 lets servers ignore it; Content-MD5 is checked",
-            "jwt", "no key is set here; SecurityTest of the volume server has one",
-            "type", "replicate is for other volume servers",
-            "proxied", "for other volume servers",
-            "pretty", "about the answer only; WriteTest sees it");
+            "jwt", "no signing key is set here; see the volume server's SecurityTest",
+            "type", "type=replicate is internal to volume servers",
+            "proxied", "internal to volume servers",
+            "pretty", "affects only the response format; see WriteTest");
 
     private static UploadEffects of(String name, Consumer<UploadDraft> send, Effect effect) {
         return new UploadEffects(name, List.of(Option.NONE, new Option(send, effect)));

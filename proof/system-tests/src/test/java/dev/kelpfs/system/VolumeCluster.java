@@ -69,8 +69,8 @@ final class VolumeCluster implements AutoCloseable {
                     "volume", "-ip=" + HOST, "-port=" + ports.http(), "-dir=" + data(), "-rack=" + rack, "-max=100",
                     "-mserver=" + master(), "-preStopSeconds=0")));
             process = started;
-            started.awaitUntil(name + " serves", LIMIT, () -> http.get(address() + "/healthz").status() == 200);
-            started.awaitUntil(name + " is known", LIMIT, () -> http.get(master() + "/dir/status").text().contains(address()));
+            started.awaitUntil(name + " is healthy", LIMIT, () -> http.get(address() + "/healthz").status() == 200);
+            started.awaitUntil(name + " is registered", LIMIT, () -> http.get(master() + "/dir/status").text().contains(address()));
         }
     }
 
@@ -93,7 +93,7 @@ final class VolumeCluster implements AutoCloseable {
                     "filer", "-ip=" + HOST, "-port=" + ports.http(), "-defaultStoreDir=" + directory.resolve("names"),
                     "-master=" + master())));
             process = started;
-            started.awaitUntil("the filer serves", LIMIT, () -> http.get(address() + "/healthz").status() == 200);
+            started.awaitUntil("the filer is healthy", LIMIT, () -> http.get(address() + "/healthz").status() == 200);
         }
     }
 
@@ -101,7 +101,7 @@ final class VolumeCluster implements AutoCloseable {
     static void hang(ManagedProcess process) throws InterruptedException {
         process.signal(Signal.STOP);
         Path tasks = Path.of("/proc", Long.toString(process.pid()), "task");
-        Await.until("process " + process.pid() + " hangs", LIMIT, () -> {
+        Await.until("process " + process.pid() + " is stopped", LIMIT, () -> {
             try (Stream<Path> all = Files.list(tasks)) {
                 return all.allMatch(VolumeCluster::isStopped);
             }
@@ -128,7 +128,7 @@ final class VolumeCluster implements AutoCloseable {
         arguments.addAll(List.of(flags));
         ManagedProcess started = ManagedProcess.start(WeedLauncher.plan("master", directory.path(), arguments));
         master = started;
-        started.awaitUntil("the master is well", LIMIT, () -> http.get(master() + "/cluster/healthz").status() == 200);
+        started.awaitUntil("the master is healthy", LIMIT, () -> http.get(master() + "/cluster/healthz").status() == 200);
     }
 
     Filer startFiler() throws InterruptedException {

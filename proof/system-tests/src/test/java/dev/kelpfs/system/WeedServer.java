@@ -47,9 +47,9 @@ final class WeedServer implements AutoCloseable {
         arguments.addAll(extra);
         ManagedProcess started = ManagedProcess.start(WeedLauncher.plan("server", directory.path(), arguments));
         process = started;
-        started.awaitUntil("the volume server is well", START_LIMIT, () -> http.get(volume() + "/healthz").status() == 200);
-        started.awaitUntil("the master is well", START_LIMIT, () -> http.get(master() + "/cluster/healthz").status() == 200);
-        if (hasFiler) started.awaitUntil("the filer is well", START_LIMIT, () -> http.get(filer() + "/healthz").status() == 200);
+        started.awaitUntil("the volume server is healthy", START_LIMIT, () -> http.get(volume() + "/healthz").status() == 200);
+        started.awaitUntil("the master is healthy", START_LIMIT, () -> http.get(master() + "/cluster/healthz").status() == 200);
+        if (hasFiler) started.awaitUntil("the filer is healthy", START_LIMIT, () -> http.get(filer() + "/healthz").status() == 200);
         return this;
     }
 

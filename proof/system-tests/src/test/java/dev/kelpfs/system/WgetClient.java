@@ -23,7 +23,7 @@ final class WgetClient implements RealClient {
     @Override
     public Optional<String> missing() {
         // Others with this name, such as that of BusyBox, lack options.
-        return ClientSite.says("GNU Wget ", "wget", "-V") ? Optional.empty() : Optional.of("no GNU wget is installed (Debian: wget)");
+        return ClientSite.says("GNU Wget ", "wget", "-V") ? Optional.empty() : Optional.of("GNU wget is not installed (Debian: wget)");
     }
 
     @Override
@@ -37,9 +37,9 @@ final class WgetClient implements RealClient {
         return List.of(
                 new Trial("a download", WgetClient::download),
                 new Trial("-c: resumes a download", WgetClient::resumes),
-                new Trial("-c: sees that nothing is missing", WgetClient::complete),
+                new Trial("-c: detects a complete download", WgetClient::complete),
                 new Trial("--content-disposition: the stored name", WgetClient::storedName),
-                new Trial("-N: only if it is newer", WgetClient::newer),
+                new Trial("-N: downloads only newer files", WgetClient::newer),
                 new Trial("--post-file, --method=PUT, --method=DELETE", WgetClient::uploads));
     }
 

@@ -30,7 +30,7 @@ public final class Await {
 
     /** As {@link #until}, but returns the value as soon as the probe has one. */
     public static <T> T value(String what, Duration limit, Callable<Optional<T>> probe) throws InterruptedException {
-        if (limit.compareTo(LONGEST) > 0) throw new IllegalArgumentException(limit + " is longer than " + LONGEST);
+        if (limit.compareTo(LONGEST) > 0) throw new IllegalArgumentException("timeout " + limit + " exceeds the maximum of " + LONGEST);
         Ticker ticker = Ticker.system();
         long start = ticker.nanos();
         long pauseMillis = FIRST_PAUSE_MILLIS;
@@ -52,7 +52,7 @@ public final class Await {
             // Probes once more after the limit, because the machine may have been suspended during the wait.
             over = ticker.since(start).compareTo(limit) >= 0;
         }
-        String detail = last == null ? "" : ", the last try ended in " + last;
-        throw new AssertionError("gave up after " + limit.toMillis() + " ms waiting until " + what + detail, last);
+        String detail = last == null ? "" : "; the last attempt failed with " + last;
+        throw new AssertionError("timed out after " + limit.toMillis() + " ms waiting until " + what + detail, last);
     }
 }

@@ -21,7 +21,7 @@ public record Seed(long value) {
     public static Seed announced(String user) {
         String configured = System.getProperty(PROPERTY, "");
         Seed seed = new Seed(configured.isEmpty() ? new SecureRandom().nextLong() : Long.decode(configured));
-        System.out.println(user + ": seed " + seed + " (repeat with -D" + PROPERTY + "=" + seed.value + ")");
+        System.out.println(user + ": seed " + seed + " (reproduce with -D" + PROPERTY + "=" + seed.value + ")");
         return seed;
     }
 

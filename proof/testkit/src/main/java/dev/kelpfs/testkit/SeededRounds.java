@@ -109,8 +109,7 @@ public final class SeededRounds {
         try {
             round.run(seed.derive(number));
         } catch (Throwable failed) {
-            throw new AssertionError("round " + number + " of seed " + seed + " (repeat with -D" + Seed.PROPERTY + "="
-                    + seed + " -D" + ROUND_PROPERTY + "=" + number + "): " + failed.getMessage(), failed);
+            throw new AssertionError("round " + number + " of seed " + seed + " (reproduce with -D" + Seed.PROPERTY + "=" + seed + " -D" + ROUND_PROPERTY + "=" + number + "): " + failed.getMessage(), failed);
         }
     }
 
@@ -119,7 +118,7 @@ public final class SeededRounds {
             thread.join();
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
-            throw new AssertionError("interrupted while rounds were under way", stop);
+            throw new AssertionError("interrupted while running rounds", stop);
         }
     }
 }

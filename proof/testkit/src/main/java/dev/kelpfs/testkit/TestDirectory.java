@@ -33,7 +33,7 @@ public final class TestDirectory implements AutoCloseable {
         try {
             return new TestDirectory(Files.createTempDirectory("kelp-" + name.replaceAll("[^A-Za-z0-9.-]+", "-") + "-"));
         } catch (IOException failed) {
-            throw new UncheckedIOException("cannot make a directory under " + System.getProperty("java.io.tmpdir"), failed);
+            throw new UncheckedIOException("failed to create a directory under " + System.getProperty("java.io.tmpdir"), failed);
         }
     }
 
@@ -61,7 +61,7 @@ public final class TestDirectory implements AutoCloseable {
         try {
             deleteAll();
         } catch (IOException failed) {
-            throw new UncheckedIOException("cannot delete " + path, failed);
+            throw new UncheckedIOException("failed to delete " + path, failed);
         }
     }
 

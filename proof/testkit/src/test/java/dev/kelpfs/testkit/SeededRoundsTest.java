@@ -21,7 +21,7 @@ class SeededRoundsTest {
 
     @Test
     void aTenthIsDoneWhateverItCosts() {
-        assertThat(SeededRounds.run("dear", 95, 2, Duration.ZERO, seeds::add)).isEqualTo(10);
+        assertThat(SeededRounds.run("expensive", 95, 2, Duration.ZERO, seeds::add)).isEqualTo(10);
         assertThat(seeds).hasSize(10);
     }
 

@@ -30,7 +30,7 @@ class TestDirectoriesTest {
         assertThat(GIVEN.get("passing")).doesNotExist();
         assertThat(GIVEN.get("skipped")).doesNotExist();
         assertThat(GIVEN.get("failing")).isDirectory();
-        assertThat(GIVEN.get("class")).as("of all tests, one of which failed").isDirectory();
+        assertThat(GIVEN.get("class")).as("class-level directory, after one test failed").isDirectory();
     }
 
     @Test

@@ -30,7 +30,7 @@ class TestDirectoryTest {
     @Test
     @ExtendWith(TestDirectories.class)
     void theExtensionNamesTheDirectoryAfterTheTest(TestDirectory directory) {
-        assertThat(directory.path().getFileName().toString()).contains("TestDirectoryTest", "theExtensionNames");
+        assertThat(directory.path().getFileName().toString()).contains("TestDirectoryTest", "extensionNamesDir");
         assertThat(directory.path()).isDirectory();
     }
 }

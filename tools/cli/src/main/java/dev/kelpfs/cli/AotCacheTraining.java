@@ -42,7 +42,7 @@ public final class AotCacheTraining {
     public static void main(String[] arguments) throws Exception {
         boolean known = (arguments.length == 2 && arguments[0].equals("server"))
                 || (arguments.length == 1 && arguments[0].equals("tools"));
-        if (!known) throw new IllegalArgumentException("expected: server <empty directory>, or: tools");
+        if (!known) throw new IllegalArgumentException("expected arguments: server <empty directory>, or tools");
         Thread.ofPlatform().daemon().start(AotCacheTraining::exitAfterTimeout);
         try {
             if (arguments[0].equals("server")) {
@@ -64,7 +64,7 @@ public final class AotCacheTraining {
         } catch (InterruptedException ended) {
             return;
         }
-        System.err.println("the training took longer than " + TIMEOUT.toSeconds() + " s");
+        System.err.println("AOT training timed out after " + TIMEOUT.toSeconds() + " s");
         Runtime.getRuntime().halt(ExitCode.FAILED.number());
     }
 
@@ -147,7 +147,7 @@ public final class AotCacheTraining {
                 if (isFree(low ? candidate : candidate + GRPC_DISTANCE)) found.add(candidate);
             }
         }
-        if (found.size() < count) throw new IOException("found no " + count + " ports that are free with the one 10000 above");
+        if (found.size() < count) throw new IOException("could not find " + count + " free ports whose gRPC port (+10000) is also free");
         return List.copyOf(found);
     }
 
@@ -173,7 +173,7 @@ public final class AotCacheTraining {
         void stop() throws InterruptedException, ExecutionException {
             signals.stop();
             ExitCode code = run.get();
-            if (code != ExitCode.OK) throw new IllegalStateException("the server ended with " + code);
+            if (code != ExitCode.OK) throw new IllegalStateException("the server exited with " + code);
         }
     }
 

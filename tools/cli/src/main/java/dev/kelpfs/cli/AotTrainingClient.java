@@ -70,7 +70,7 @@ final class AotTrainingClient {
 
     /** Connects as soon as the server, which another thread starts, listens. */
     private static TrainingConnection connect(int port) throws IOException, InterruptedException {
-        IOException last = new IOException("nothing listens on port " + port);
+        IOException last = new IOException("nothing is listening on port " + port);
         for (int i = 0; i < CONNECT_TRIES; i++) {
             try {
                 return new TrainingConnection(port);
@@ -130,7 +130,7 @@ final class AotTrainingClient {
 
     /** Asks until the server, which another thread starts, answers with an id. */
     private String firstAssign() throws IOException, InterruptedException {
-        IOException last = new IOException("the master gave out no file id");
+        IOException last = new IOException("the master did not assign a file id");
         for (int i = 0; i < CONNECT_TRIES; i++) {
             try (TrainingConnection master = new TrainingConnection(masterPort)) {
                 String answer = master.call("GET", "/dir/assign", "", "");
@@ -145,7 +145,7 @@ final class AotTrainingClient {
 
     private static String find(Pattern pattern, String text) throws IOException {
         Matcher matcher = pattern.matcher(text);
-        if (!matcher.find()) throw new IOException("expected " + pattern + " in the answer, got: " + text);
+        if (!matcher.find()) throw new IOException("expected " + pattern + " in the response, got: " + text);
         return matcher.group(1);
     }
 }

@@ -89,12 +89,12 @@ final class Commands {
                 new CompactCommand(),
                 new ExportCommand(),
                 new VersionCommand(),
-                new UnsupportedCommand("worker", "does maintenance jobs for admin"),
-                new UnsupportedCommand("iam", "a stand-alone IAM interface"),
+                new UnsupportedCommand("worker", "maintenance worker for admin"),
+                new UnsupportedCommand("iam", "standalone IAM API"),
                 new UnsupportedCommand("mq.broker", "message queue broker"),
                 new UnsupportedCommand("mq.agent", "message queue agent"),
                 new UnsupportedCommand("mq.kafka.gateway", "message queue for Kafka clients"),
-                new UnsupportedCommand("filer.meta.scan", "query past changes of a filer's names"),
-                new UnsupportedCommand("update", "replace this program by a newer release"));
+                new UnsupportedCommand("filer.meta.scan", "query a filer's metadata change history"),
+                new UnsupportedCommand("update", "update this binary to a newer release"));
     }
 }

@@ -37,7 +37,7 @@ final class HelpText {
 
     /** The text that follows the error for a wrong flag in front of the command. */
     static String globalFlags() {
-        return "Flags in front of the command:\n" + FlagUsage.of(GlobalFlags.TABLE);
+        return "Global flags (before the command):\n" + FlagUsage.of(GlobalFlags.TABLE);
     }
 
     /** The text that follows the error for a wrong flag of a command. */
@@ -72,8 +72,7 @@ final class HelpText {
     }
 
     static String notBuilt(Command command) {
-        return "weed " + command.name() + " is not built yet in this release: " + command.summary()
-                + ". Run 'weed help' for what is there.";
+        return "weed " + command.name() + " is not supported in this release: " + command.summary() + ". Run 'weed help' for the available commands.";
     }
 
     private void explain(Command command, boolean showsAll, PrintStream out, PrintStream err) {
@@ -90,8 +89,7 @@ final class HelpText {
     /** All flags, or the common ones and how to see the others. */
     private static String flags(Command command, boolean showsAll) {
         if (showsAll || command.commonFlags().isEmpty()) return FlagUsage.withoutOptions(command.flags());
-        return FlagUsage.of(command.flags(), command.commonFlags())
-                + "\n  These are the most common flags. 'weed help " + command.name() + " -all' lists the others, too.\n";
+        return FlagUsage.of(command.flags(), command.commonFlags()) + "\n  These are the most common flags. Run 'weed help " + command.name() + " -all' to list all flags.\n";
     }
 
     private String list(boolean showsAll) {
@@ -105,10 +103,10 @@ final class HelpText {
             known.stream().filter(command -> showsAll || COMMON.contains(command.name())).forEach(command -> append(text, command));
             if (!showsAll) appendNames(text, known.stream().map(Command::name).filter(name -> !COMMON.contains(name)).toList());
         });
-        if (!showsAll) return text.append("\n'weed help command' explains one of them, 'weed help -all' lists everything.\n").toString();
-        text.append("\nKnown, not built yet\n");
+        if (!showsAll) return text.append("\nRun 'weed help command' for details on a command, or 'weed help -all' to list everything.\n").toString();
+        text.append("\nNot supported yet\n");
         commands.stream().filter(command -> !command.isBuilt()).forEach(command -> append(text, command));
-        return text.append('\n').append(globalFlags()).append("\n'weed help command' explains one of them.\n").toString();
+        return text.append('\n').append(globalFlags()).append("\nRun 'weed help command' for details on a command.\n").toString();
     }
 
     private static void appendNames(StringBuilder text, List<String> names) {
@@ -138,17 +136,17 @@ final class HelpText {
     /** The commands that a task is about, in the order of the list. */
     static Map<String, List<String>> tasks() {
         Map<String, List<String>> tasks = new LinkedHashMap<>();
-        tasks.put("Start on one machine", List.of("mini", "server"));
-        tasks.put("Start the servers of a cluster", List.of("master", "master.follower", "volume", "filer", "s3", "webdav", "sftp",
+        tasks.put("Run on a single machine", List.of("mini", "server"));
+        tasks.put("Run cluster servers", List.of("master", "master.follower", "volume", "filer", "s3", "webdav", "sftp",
                 "scaffold"));
         tasks.put("Work with files", List.of("mount", "fuse", "upload", "download", "filer.copy", "filer.cat"));
         tasks.put("Administer", List.of("admin", "shell", "why", "benchmark", "filer.meta.tail", "filer.migrate", "filer.import",
                 "s3.rewrap"));
-        tasks.put("Keep copies elsewhere", List.of("filer.sync", "filer.sync.verify", "filer.backup", "filer.replicate",
+        tasks.put("Replicate and back up", List.of("filer.sync", "filer.sync.verify", "filer.backup", "filer.replicate",
                 "filer.meta.backup",
                 "filer.remote.sync", "filer.remote.gateway", "cluster.backup", "cluster.restore", "backup"));
-        tasks.put("Repair and read the files of a stopped server", List.of("fix", "compact", "export"));
-        tasks.put("This program", List.of("version", "autocomplete", "autocomplete.uninstall"));
+        tasks.put("Repair and export volumes offline", List.of("fix", "compact", "export"));
+        tasks.put("Miscellaneous", List.of("version", "autocomplete", "autocomplete.uninstall"));
         return tasks;
     }
 }

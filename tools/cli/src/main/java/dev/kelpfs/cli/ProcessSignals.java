@@ -52,7 +52,7 @@ final class ProcessSignals implements Signals {
             InvocationHandler calls = (self, method, arguments) -> switch (method.getName()) {
                 case "hashCode" -> System.identityHashCode(self);
                 case "equals" -> self == arguments[0];
-                case "toString" -> "handler of " + name;
+                case "toString" -> "handler for " + name;
                 default -> {
                     action.run();
                     yield null;
@@ -66,7 +66,7 @@ final class ProcessSignals implements Signals {
             // The JVM or the system reserves this signal; it keeps its default effect.
             return true;
         } catch (ReflectiveOperationException gone) {
-            throw new IllegalStateException("this Java has no sun.misc.Signal; a JDK 25 is needed", gone);
+            throw new IllegalStateException("sun.misc.Signal is not available in this Java runtime; JDK 25 is required", gone);
         }
     }
 }

@@ -17,7 +17,7 @@ final class TextFiles implements TextFileReader {
         try {
             if (Files.isDirectory(file)) throw new IOException(file + " is a directory, expected a file");
             if (Files.exists(file) && Files.size(file) > MAX_BYTES) {
-                throw new IOException(file + " is larger than " + MAX_BYTES + " bytes, which no settings are");
+                throw new IOException(file + " exceeds the limit of " + MAX_BYTES + " bytes for configuration files");
             }
             return Optional.of(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
         } catch (NoSuchFileException none) {

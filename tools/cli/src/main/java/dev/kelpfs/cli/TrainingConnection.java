@@ -54,7 +54,7 @@ final class TrainingConnection implements AutoCloseable {
     private String line() throws IOException {
         StringBuilder line = new StringBuilder();
         for (int c = in.read(); c != '\n'; c = in.read()) {
-            if (c < 0) throw new IOException("the server hung up");
+            if (c < 0) throw new IOException("the server closed the connection");
             if (c != '\r') line.append((char) c);
         }
         return line.toString();

@@ -62,7 +62,7 @@ final class Weed {
 
     /** SeaweedFS ignores such arguments, and with them all flags that follow: {@code -filer false -dir=/data} starts a filer in /tmp. */
     private static String surplus(Command command, List<String> arguments) {
-        return "weed " + command.name() + " takes flags only, got \"" + String.join(" ", arguments) + "\"; values stand as in -name=value";
+        return "weed " + command.name() + " takes only flags, got \"" + String.join(" ", arguments) + "\"; write values as -name=value";
     }
 
     private ExitCode run(Command command, Invocation invocation) {
@@ -76,7 +76,7 @@ final class Weed {
             ExitCode code = command.run(invocation);
             if (code == ExitCode.USAGE) return usage(List.of(), help.usage(command));
             if (!context.out().checkError()) return code;
-            context.err().println("weed " + command.name() + ": cannot write to stdout; the output is not complete");
+            context.err().println("weed " + command.name() + ": failed to write to stdout; the output is incomplete");
             return code == ExitCode.OK ? ExitCode.FAILED : code;
         } catch (StartException cannot) {
             Throwable stack = invocation.global().integer("v") > 0 ? cannot : null;
@@ -92,7 +92,7 @@ final class Weed {
     private List<String> unknown(String name) {
         List<String> names = commands.stream().map(Command::name).toList();
         String hint = SpellingSuggestion.of(name, names).map(near -> "Did you mean " + near + "? ").orElse("");
-        return List.of("weed: unknown subcommand \"" + name + "\"", hint + "Run 'weed help' for the list of sub-commands.");
+        return List.of("weed: unknown subcommand \"" + name + "\"", hint + "Run 'weed help' for the list of subcommands.");
     }
 
     private ExitCode usage(List<String> lines, String text) {

@@ -40,7 +40,7 @@ class ContainerTest {
     /** Not as root, because the script would then change the owner of /data. */
     private static String run(String arguments, Map<String, String> environment) throws IOException, InterruptedException {
         boolean isRoot = System.getProperty("user.name").equals("root");
-        assumeTrue(!isRoot || Files.isExecutable(Path.of("/usr/bin/setpriv")), "as root this needs setpriv (util-linux)");
+        assumeTrue(!isRoot || Files.isExecutable(Path.of("/usr/bin/setpriv")), "running as root requires setpriv (util-linux)");
         List<String> command = new ArrayList<>(isRoot ? List.of("setpriv", "--reuid=65534", "--clear-groups") : List.of());
         command.addAll(List.of("sh", programs.resolve("entrypoint.sh").toString()));
         command.addAll(Arrays.asList(arguments.split(" ")));

@@ -46,11 +46,11 @@ class FilerToolsTest {
             Path link = Files.createSymbolicLink(directory.resolve("link"), back);
             assertThat(run("filer.cat", "-o=" + link, filer + "/backup/photos/notes.txt")).isEqualTo(ExitCode.OK);
             assertThat(link).isSymbolicLink();
-            assertThat(back).as("what the link names is written").hasContent("hello");
+            assertThat(back).as("the symlink target is written").hasContent("hello");
 
             Files.writeString(source.resolve("notes.txt"), "hello again");
             assertThat(run("filer.copy", "-check.size", source.toString(), filer + "/backup/")).isEqualTo(ExitCode.OK);
-            assertThat(world.err()).contains("copied 1 files, 1 were there already\n");
+            assertThat(world.err()).contains("copied 1 files, skipped 1 existing\n");
 
             Path large = Files.write(directory.resolve("large"), new Seed(6).bytes(2_500_000));
             assertThat(run("filer.copy", "-maxMB=1", "-volumeServerAccess=filerProxy", large.toString(), filer + "/backup/"))
@@ -63,15 +63,15 @@ class FilerToolsTest {
             assertThat(world.out()).contains("\"directory\": \"/backup/photos\"", "\"name\": \"notes.txt\"").doesNotContain("a b.jpg");
 
             assertThat(run("filer.copy", directory.resolve("missing").toString(), filer + "/backup/")).isEqualTo(ExitCode.FAILED);
-            assertThat(world.err()).contains("missing was not copied: there is no such file");
+            assertThat(world.err()).contains("failed to copy " + directory.resolve("missing") + ": no such file");
             Files.createSymbolicLink(source.resolve("lost"), directory.resolve("missing"));
             assertThat(run("filer.copy", source.toString(), filer + "/backup/")).isEqualTo(ExitCode.FAILED);
-            assertThat(world.err()).contains("lost was not copied: it is no file, but a link to nothing", "copied 2 files, 1 failed");
+            assertThat(world.err()).contains("lost: not a regular file but a dangling symlink", "copied 2 files, 1 failed");
             Files.delete(source.resolve("lost"));
             Files.createSymbolicLink(source.resolve("inside"), source.resolve("notes.txt"));
             Files.createSymbolicLink(source.resolve("outside"), large);
             assertThat(run("filer.copy", source.toString(), filer + "/backup/")).isEqualTo(ExitCode.FAILED);
-            assertThat(world.err()).contains("outside was not copied: it is a link out of " + source, "copied 3 files, 1 failed");
+            assertThat(world.err()).contains("outside: symlink points outside " + source, "copied 3 files, 1 failed");
             assertThat(run("filer.cat", filer + "/backup/none")).isEqualTo(ExitCode.FAILED);
             assertThat(run("filer.copy", source.toString(), filer + "/backup")).isEqualTo(ExitCode.USAGE);
         }

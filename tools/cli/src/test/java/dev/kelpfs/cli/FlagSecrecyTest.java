@@ -18,7 +18,7 @@ class FlagSecrecyTest {
         List<String> undecided = Commands.all().stream().filter(Command::isBuilt).flatMap(command -> command.flags().flags().stream()
                 .filter(flag -> flag.secrecy() == FlagSecrecy.UNDECIDED && SOUNDS_SECRET.matcher(flag.name()).find())
                 .map(flag -> "weed " + command.name() + " -" + flag.name())).toList();
-        assertThat(undecided).as("say by secret() or notSecret() at the declaration whether others may see the values").isEmpty();
+        assertThat(undecided).as("declare each flag secret() or notSecret() to specify whether its value may be exposed").isEmpty();
         assertThat(Commands.all().stream().filter(command -> command.name().equals("server"))
                 .flatMap(command -> command.flags().flags().stream()).filter(flag -> flag.secrecy() == FlagSecrecy.SECRET)).isNotEmpty();
     }

@@ -23,29 +23,29 @@ class FlagsPageTest {
     private static final String HEAD = """
             # Flags and configuration keys
 
-            Made from the declarations in the code; `FlagsPageTest` holds that they agree. A value comes from the command line, else
-            from the environment variable, else from the `-options` file, else it is the default
-            ([command-line.md](protocol/command-line.md#where-a-flag-value-comes-from)). *Not built* means that a flag or key is accepted
-            without effect, *refused* that a server does not start with it, because it would protect something.
+            Generated from the declarations in the code and verified by `FlagsPageTest`. In order of precedence, a value
+            comes from the command line, the environment variable, the `-options` file, or the default
+            ([command-line.md](protocol/command-line.md#flag-precedence)). *Not supported* means that a flag or key is
+            accepted but ignored. *Rejected* means that the server will not start with it, because ignoring it would
+            leave something unprotected.
             """;
 
     @Test
     void thePageAgreesWithTheDeclarations() throws IOException {
         String expected = page();
         if ("1".equals(System.getenv("KELP_WRITE_DOCS"))) Files.writeString(PAGE, expected);
-        assertThat(Files.readString(PAGE)).as("run this test with KELP_WRITE_DOCS=1 to write the page anew").isEqualTo(expected);
+        assertThat(Files.readString(PAGE)).as("run this test with KELP_WRITE_DOCS=1 to regenerate the page").isEqualTo(expected);
     }
 
     private static String page() {
         StringBuilder page = new StringBuilder(HEAD);
-        append(page, "Global flags", "In front of the command.", GlobalFlags.TABLE);
+        append(page, "Global flags", "These flags go before the command.", GlobalFlags.TABLE);
         for (Command command : Commands.all()) {
             if (command.isBuilt() && command.flags().flags().size() > 1) {
                 append(page, "weed " + command.name(), sentence(command.summary()), command.flags());
             }
         }
-        page.append("\n## Configuration keys\n\nOf `security.toml`, `master.toml`, `filer.toml` and the others; `weed scaffold` prints"
-                + " those that take effect, with comments. A variable counts more than the file.\n\n| Key | Variable | |\n|---|---|---|\n");
+        page.append("\n## Configuration keys\n\nKeys in `security.toml`, `master.toml`, `filer.toml` and the other" + " configuration files. `weed scaffold` prints the supported keys with comments. Environment" + " variables override the files.\n\n| Key | Variable | |\n|---|---|---|\n");
         for (KnownKey key : sorted(ConfigurationKeys.ALL.list())) {
             String variable = key.pattern().contains("*") ? "" : "`" + Configuration.variable(key.pattern()) + "`";
             page.append("| `").append(key.pattern()).append("` | ").append(variable).append(" | ")
@@ -61,8 +61,8 @@ class FlagsPageTest {
     private static String text(KnownKey.Status status) {
         return switch (status) {
             case READ -> "";
-            case IGNORED -> "not built";
-            case REFUSED -> "refused";
+            case IGNORED -> "not supported";
+            case REFUSED -> "rejected";
         };
     }
 
@@ -79,9 +79,9 @@ class FlagsPageTest {
     private static String text(FeatureStatus status) {
         return switch (status) {
             case FeatureStatus.Works _ -> "";
-            case FeatureStatus.Later _ -> " (not built)";
+            case FeatureStatus.Later _ -> " (not supported)";
             case FeatureStatus.Unneeded _ -> " (no effect)";
-            case FeatureStatus.Refused _ -> " (refused)";
+            case FeatureStatus.Refused _ -> " (rejected)";
         };
     }
 

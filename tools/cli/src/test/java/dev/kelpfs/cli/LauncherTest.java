@@ -204,7 +204,7 @@ class LauncherTest {
         assertThat(run(make, "server").output()).contains("-XX:AOTCache=");
         assertThat(run(make, "server").output()).contains("-XX:AOTCache=");
         assertThat(trace()).containsExactly("trained");
-        assertThat(run(Map.of("KELP_DIST", dist().toString()), "server").output()).as("an older one is not for this jar")
+        assertThat(run(Map.of("KELP_DIST", dist().toString()), "server").output()).as("an older cache does not match this jar")
                 .doesNotContain("AOTCache");
     }
 
@@ -220,7 +220,7 @@ class LauncherTest {
 
         Files.writeString(root.resolve("tools/cli/src/main/Source.java"), "class Source { int changed; }");
         assertThat(run(Map.of(), "version").output()).contains("building");
-        assertThat(builds()).as("the old build is held by nobody").hasSize(1).doesNotContainAnyElementsOf(built);
+        assertThat(builds()).as("the old build is no longer in use").hasSize(1).doesNotContainAnyElementsOf(built);
     }
 
     @Test
@@ -228,14 +228,14 @@ class LauncherTest {
         Path go = directory.resolve("go");
         Map<String, String> slow = Map.of("TRAINING_WAITS_FOR", go.toString());
         assertThat(run(slow, "version").output()).contains("being created in the background", "arg version").doesNotContain("AOTCache");
-        assertThat(run(slow, "version").output()).as("one process makes them").contains("arg version")
+        assertThat(run(slow, "version").output()).as("only one process creates the caches").contains("arg version")
                 .doesNotContain("background", "AOTCache");
         Files.createFile(go);
         awaitCaches();
         assertThat(trace()).containsExactly("built", "trained", "trained");
         assertThat(run(slow, "version").output()).contains("-XX:AOTCache=").doesNotContain("background");
         assertThat(run(slow, "server").output()).contains("-XX:AOTCache=").doesNotContain("background");
-        assertThat(run(Map.of("KELP_JAVA_OPTS", "-XX:+UseZGC"), "version").output()).as("another collector may not fit the cache")
+        assertThat(run(Map.of("KELP_JAVA_OPTS", "-XX:+UseZGC"), "version").output()).as("the cache may be incompatible with another collector")
                 .doesNotContain("AOTCache");
     }
 
@@ -278,7 +278,7 @@ class LauncherTest {
                 terminals.add(plan(Map.of("BUILD_WAITS_FOR", go.toString()), "server").redirectOutput(outputs.get(i).toFile()).start());
             }
             Await.until("two wait for the third", Await.LONGEST, () -> count(outputs, "another terminal is at work") == 2);
-            Await.until("all say how far it is", Await.LONGEST, () -> count(outputs, "building, once: core (2 of 15)") == 3);
+            Await.until("all report progress", Await.LONGEST, () -> count(outputs, "building, once: core (2 of 15)") == 3);
         } finally {
             Files.createFile(go);
         }
@@ -305,7 +305,7 @@ class LauncherTest {
         assertThat(ended.code()).isEqualTo(1);
         assertThat(ended.output()).contains("[ERROR] no such symbol", "the build failed", "build.log");
         assertThat(builds()).isEmpty();
-        assertThat(run(Map.of(), "version").code()).as("the next try starts anew").isZero();
+        assertThat(run(Map.of(), "version").code()).as("the next attempt rebuilds").isZero();
     }
 
     @Test

@@ -20,26 +20,26 @@ class RightsPageTest {
     private static final int MEBIBYTE = 1 << 20;
 
     private static final String HEAD = """
-            # Who may call what
+            # Permissions reference
 
-            Every HTTP route, gRPC method and S3 operation. Made from the tables that the servers themselves use; `RightsPageTest`
-            holds that they agree, and a server with a route or method that is missing there does not start.
-            [security.md](security.md) has the settings.
+            Lists every HTTP route, gRPC method and S3 operation. Generated from the tables that the servers enforce,
+            and verified by `PermissionsPageTest`. A server fails to start if a route or method is missing from them.
+            See [security.md](security.md) for the settings.
 
             ## HTTP
 
-            A star stands for the rest of a path. Without a white list, all addresses are listed. The ports for metrics are open to
-            everybody.
+            An asterisk matches the rest of a path. If no white list is set, all addresses are allowed. Metrics ports
+            are open to anyone.
             """;
 
     private static final String RPC = """
 
             ## gRPC
 
-            With a white list, only listed addresses may call anything. With keys of tokens and no list, callers need a certificate
-            or a token. With `grpc.trustNetwork` everybody may call the methods below, except for those in italics, which ask for
-            the white list, and those in bold, which ask for a certificate, a token or a listed address. A number is the size of the
-            largest message in MiB; it is 4 elsewhere.
+            With a white list, only listed addresses may call any method. With token keys and no white list, callers
+            need a certificate or a token. With `grpc.trustNetwork`, anyone may call the methods below, except those in
+            italics, which check the white list, and those in bold, which require a certificate, a token or a listed
+            address. A number after a method is its maximum message size in MiB; the default is 4.
 
             | Service | Methods |
             |---|---|
@@ -49,11 +49,11 @@ class RightsPageTest {
 
             ## S3
 
-            A policy allows an operation by its action, an identity by its kind. Requests that name a version need the action for
-            versions (`s3:GetObjectVersion`), and headers for tags, lists and locks need the actions for these, too.
-            [protocol/s3.md](protocol/s3.md#who-may-do-what) has the order in which rights are asked for.
+            Policies grant operations by action, and identities by kind. Requests for a specific version need the
+            version action (`s3:GetObjectVersion`). Tagging, ACL and Object Lock headers also need their own actions.
+            See [protocol/s3.md](protocol/s3.md#authorization) for the order in which permissions are evaluated.
 
-            | Action of policies | Kind | Operations |
+            | Policy action | Kind | Operations |
             |---|---|---|
             """;
 
@@ -61,14 +61,14 @@ class RightsPageTest {
     void thePageAgreesWithTheTables() throws IOException {
         String expected = page();
         if ("1".equals(System.getenv("KELP_WRITE_DOCS"))) Files.writeString(PAGE, expected);
-        assertThat(Files.readString(PAGE)).as("run this test with KELP_WRITE_DOCS=1 to write the page anew").isEqualTo(expected);
+        assertThat(Files.readString(PAGE)).as("run this test with KELP_WRITE_DOCS=1 to regenerate the page").isEqualTo(expected);
     }
 
     private static String page() {
         StringBuilder page = new StringBuilder(HEAD);
         RightsTables.routes().forEach((kind, routes) -> {
             page.append("\n### ").append(Character.toUpperCase(kind.charAt(0))).append(kind.substring(1));
-            page.append("\n\n| Who | Paths |\n|---|---|\n");
+            page.append("\n\n| Allowed callers | Paths |\n|---|---|\n");
             routes.values().stream().distinct().forEach(who -> page.append("| ").append(who).append(" | ").append(
                     routes.keySet().stream().filter(path -> routes.get(path).equals(who)).map(path -> "`" + path + "`")
                             .collect(Collectors.joining(", "))).append(" |\n"));

@@ -23,7 +23,7 @@ class RuledCommandsTest {
     @Test
     void everyCommandThatChangesFilesHasItsCells() {
         List<String> commands = Commands.all().stream().filter(Command::isBuilt).map(Command::name).toList();
-        assertThat(commands).as("add a door to RulesTest if the new command is one")
+        assertThat(commands).as("if the new command modifies files, add a protocol adapter to RulesTest")
                 .containsExactlyInAnyOrderElementsOf(Stream.concat(CHANGE_FILES.stream(), CHANGE_NO_FILES.stream()).toList());
     }
 }

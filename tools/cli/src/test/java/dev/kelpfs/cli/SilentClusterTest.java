@@ -110,7 +110,7 @@ class SilentClusterTest {
                         .as("%s: %s", end.getKey(), world.err()).isEqualTo(ExitCode.FAILED);
                 softly.assertThat(world.err() + world.out()).as(end.getKey()).contains(address());
             } catch (TimeoutException endless) {
-                softly.fail(end.getKey() + " does not end; it printed " + world.err());
+                softly.fail(end.getKey() + " did not exit; output: " + world.err());
             }
         }
         softly.assertAll();
@@ -120,7 +120,7 @@ class SilentClusterTest {
     void followersSayForWhomTheyWait() throws Exception {
         for (Map.Entry<String, List<String>> follower : FOLLOWERS.entrySet()) start(follower);
         for (Map.Entry<String, FakeWorld> world : worlds.entrySet()) {
-            Await.until(world.getKey() + " names the filer", Await.LONGEST, () -> world.getValue().err().contains(address()));
+            Await.until(world.getKey() + " reports the filer address", Await.LONGEST, () -> world.getValue().err().contains(address()));
         }
     }
 

@@ -30,7 +30,7 @@ class WeedTest {
     void helpListsTheCommandsOnStdout() {
         assertThat(run("help")).isEqualTo(ExitCode.OK);
         assertThat(world.out()).contains("    server  ", " filer.remote.sync").doesNotContain("-logtostderr", "mq.kafka.gateway");
-        assertThat(world.out().lines()).as("a screen").hasSizeLessThan(50).allMatch(line -> line.length() <= 100);
+        assertThat(world.out().lines()).as("fits on one screen").hasSizeLessThan(50).allMatch(line -> line.length() <= 100);
         assertThat(world.err()).isEmpty();
         assertThat(run("help", "-all")).isEqualTo(ExitCode.OK);
         assertThat(world.out()).contains("    mq.kafka.gateway  ", "    filer.remote.sync  ", "-config_dir string", "-options");
@@ -118,7 +118,7 @@ class WeedTest {
         assertThat(run("-stderrthreshold=LOUD", "version")).isEqualTo(ExitCode.USAGE);
         assertThat(run("-vmodule=Topology", "version")).isEqualTo(ExitCode.USAGE);
         assertThat(run("-log_max_files=0", "version")).isEqualTo(ExitCode.USAGE);
-        assertThat(world.err()).contains("-stderrthreshold must be", "-vmodule takes", "-log_max_files must be", "  -config_dir string");
+        assertThat(world.err()).contains("-stderrthreshold must be", "-vmodule items must look like", "-log_max_files must be", "  -config_dir string");
     }
 
     @Test
@@ -135,7 +135,7 @@ class WeedTest {
     void argumentsThatNobodyReadsAreRefused() {
         assertThat(run("shell", "lock; volume.vacuum")).isEqualTo(ExitCode.USAGE);
         assertThat(run("server", "-filer", "false", "-dir=/data")).isEqualTo(ExitCode.USAGE);
-        assertThat(world.err()).contains("takes flags only, got \"lock; volume.vacuum\"", "got \"false -dir=/data\"");
+        assertThat(world.err()).contains("takes only flags, got \"lock; volume.vacuum\"", "got \"false -dir=/data\"");
     }
 
     @Test
@@ -144,13 +144,13 @@ class WeedTest {
         world.in = "help";
         assertThat(run("shell", "-master=localhost:1")).isEqualTo(ExitCode.FAILED);
         assertThat(run("version")).isEqualTo(ExitCode.FAILED);
-        assertThat(world.err()).contains("weed shell: cannot write to stdout");
+        assertThat(world.err()).contains("weed shell: failed to write to stdout");
     }
 
     @Test
     void aStartThatFailsIsOneFatalLine() {
         assertThat(run("master", "-port=70000")).isEqualTo(ExitCode.FATAL);
-        assertThat(world.err()).matches("F\\d{4} [\\d:.]+ Weed\\.java:\\d+ -port must be 1 to 65535, got 70000\n");
+        assertThat(world.err()).matches("F\\d{4} [\\d:.]+ Weed\\.java:\\d+ -port must be between 1 and 65535, got 70000\n");
     }
 
     @Test

@@ -62,30 +62,29 @@ final class Console implements BlockingHandler {
         String full = request.path();
         if (!rules.prefix.isEmpty() && full.equals(rules.prefix)) return Visit.goOn(rules.prefix + "/");
         String path = full.startsWith(rules.prefix + "/") ? full.substring(rules.prefix.length() + 1) : full.substring(1);
-        if (!request.isRead() && !request.method().name().equals("POST")) throw new HttpException(405, "pages take GET, HEAD and POST, got "
-                + request.method());
+        if (!request.isRead() && !request.method().name().equals("POST")) throw new HttpException(405, "method not allowed: expected GET, HEAD or POST, got " + request.method());
         if (!request.isRead()) requireOwnPage(request);
         if (LoginPages.has(path)) return logins.answer(path, request);
         Optional<LoginSession> session;
         try {
             session = sessions.of(request);
         } catch (IOException silent) {
-            return PageLayout.small(503, "You cannot go on now", Html.of("""
-                    <p class="problem" role="alert">Your identity provider has to say that you are still logged in, and cannot be asked:
+            return PageLayout.small(503, "Cannot verify your session", Html.of("""
+                    <p class="problem" role="alert">Your session could not be verified because the identity provider is unreachable:
                     {}</p>
                     <p>Try again, or <a href="{}">log in with an access key</a>.</p>
                     """, String.valueOf(silent.getMessage()), "./" + upFrom(path) + LoginPages.PATH));
         }
         if (session.isEmpty()) {
             if (request.isRead() && !wantsData(request)) return Visit.goOn(upFrom(path) + LoginPages.PATH);
-            throw new HttpException(401, "you are not logged in any more; log in, and try again");
+            throw new HttpException(401, "your session has expired; log in and try again");
         }
         if (path.equals("logout") && !request.isRead()) return logins.logout(session.get());
         Optional<Page> page = pages.stream().filter(each -> each.path().equals(path) && each.allowed().test(session.get())).findFirst();
         if (page.isEmpty()) {
             // Those who may not see the cluster begin with their buckets.
             if (path.isEmpty()) return Visit.goOn("buckets");
-            return PageLayout.small(404, "There is no such page", Html.of("<p><a href=\"{}\">To the first page</a></p>",
+            return PageLayout.small(404, "Page not found", Html.of("<p><a href=\"{}\">Go to the home page</a></p>",
                     "./" + upFrom(path)));
         }
         return respond(new Visit(request, session.get(), pages, page.get(), notices, clock.instant()), page.get());
@@ -99,7 +98,7 @@ final class Console implements BlockingHandler {
     private Response respond(Visit visit, Page page) throws IOException {
         try {
             if (visit.isChange() && rules.isReadOnly) throw new HttpException(403,
-                    "this console changes nothing: it was started with -readOnly");
+                    "the console is read-only; it was started with -readOnly");
             Response response = page.handler().to(visit);
             if (!visit.change().isEmpty()) records.add(visit, "done");
             return response;
@@ -116,7 +115,7 @@ final class Console implements BlockingHandler {
     private Response failed(Visit visit, int status, String reason) {
         if (!visit.change().isEmpty()) records.add(visit, reason);
         if (wantsData(visit.request())) return PageLayout.guarded(Response.error(status, reason));
-        return visit.show(status, visit.isChange() ? "This was not done" : "This cannot be shown", "", Html.of("""
+        return visit.show(status, visit.isChange() ? "Request failed" : "Cannot load this page", "", Html.of("""
                 <p class="problem" role="alert">{}</p>
                 <p><a href="{}">Back</a></p>
                 """, reason, visit.request().header("referer").filter(from -> from.matches("https?://.*")).orElse("./")));
@@ -132,6 +131,6 @@ final class Console implements BlockingHandler {
      */
     private static void requireOwnPage(Request request) {
         if (request.header("origin").isPresent() || request.header("sec-fetch-site").isPresent()) return;
-        throw new HttpException(403, "changes are accepted from pages of the console only; programs use the S3 gateway, or weed shell");
+        throw new HttpException(403, "changes are only accepted from console pages; applications should use the S3 gateway or weed shell");
     }
 }

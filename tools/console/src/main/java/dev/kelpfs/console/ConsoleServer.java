@@ -111,7 +111,7 @@ public final class ConsoleServer {
             try (RpcChannels channels = new RpcChannels(environment.rpc(), tls)) {
                 known = OtherServers.of(masters(config, channels, environment, START_WAIT), "filer");
             }
-            if (known.isEmpty()) throw new IOException("the masters know no filer, which the console needs; start one by weed filer");
+            if (known.isEmpty()) throw new IOException("no filer is registered with the masters, and the console requires one;" + " start one with weed filer");
         }
         RemoteFileTree remote = RemoteFileTree.connect(FilerClientOptions.of(known).withTls(tls), id -> reads.sign(id.toString()));
         try {

@@ -33,7 +33,7 @@ import java.util.function.Supplier;
 final class LoginPages implements ProviderPages.Outcome {
     static final String PATH = "login";
     private static final int MOST_FORM_BYTES = 16 << 10;
-    private static final String WRONG = "This key is not known, or the secret is another one.";
+    private static final String WRONG = "Invalid access key or secret key.";
 
     private final LoginSessions sessions;
     private final ProviderPages providers;
@@ -70,7 +70,7 @@ final class LoginPages implements ProviderPages.Outcome {
     Response answer(String path, Request request) throws IOException {
         if (path.equals(PATH)) return login(request);
         // Programs that only look at an address must not use up its code.
-        if (!request.method().name().equals("GET")) throw new HttpException(405, "this address takes GET, got " + request.method());
+        if (!request.method().name().equals("GET")) throw new HttpException(405, "method not allowed: expected GET, got " + request.method());
         return path.equals(ProviderPages.AWAY) ? providers.away(request, this) : providers.back(request, this);
     }
 
@@ -84,14 +84,14 @@ final class LoginPages implements ProviderPages.Outcome {
         if (!token.isEmpty()) {
             return links.take(token).flatMap(sessions::holder).map(holder -> begin(request, LoginGrant.ofLink(holder)))
                     .orElseGet(() -> refuse(403,
-                    "This link was used before, or is older than ten minutes. A restart of the server prints a new one."));
+                    "This login link has already been used or has expired (links are valid for 10" + " minutes). Restart the server to get a new one."));
         }
         return withKey(request, form.first("key").orElse("").strip(), form.first("secret").orElse("").strip());
     }
 
     private Response withKey(Request request, String key, String secret) {
         List<String> who = List.of("address " + Visit.address(request), "key " + key);
-        if (wrongKeys.mustWait(who)) return refuse(429, "There were too many wrong keys. Try again in a minute.");
+        if (wrongKeys.mustWait(who)) return refuse(429, "Too many failed login attempts. Try again in a minute.");
         // An unknown key takes as long as a wrong secret.
         boolean isByFlag = administrator.isNamed(key);
         Optional<KeyHolder> holder = isByFlag ? administrator.key.get().map(AccessKey::id).flatMap(sessions::holder)
@@ -120,8 +120,7 @@ final class LoginPages implements ProviderPages.Outcome {
             sessions.end(session.id());
             response = Visit.goOn(PageLinks.to(PATH, "left", session.isOfProvider() ? session.stored().way() : ""));
         } catch (IOException silent) {
-            response = refuse(503, "This browser has forgotten your session. But the filer does not answer, so the session itself ends only"
-                    + " within an hour.");
+            response = refuse(503, "You are logged out in this browser, but the filer is unreachable, so the session may remain" + " valid for up to an hour.");
         }
         return response.header("Set-Cookie", sessions.withoutCookie());
     }
@@ -146,7 +145,7 @@ final class LoginPages implements ProviderPages.Outcome {
                 <label>Secret key <input name="secret" type="password" autocomplete="current-password" required></label>
                 <button class="main">Log in</button>
                 </form>
-                <p class="quiet">These are the keys of S3. The first one was printed when the server started; later ones are under
+                <p class="quiet">Use your S3 credentials. The initial access key was printed at server startup; manage others under
                 Users.</p>
                 {}
                 """, note, problem, providers.links()));

@@ -47,7 +47,7 @@ final class OtherServers {
         } catch (ServerCallException silent) {
             throw new IOException(silent.getMessage(), silent);
         } catch (IllegalArgumentException unreadable) {
-            throw new IOException("a " + kind + " has an address that cannot be read: " + unreadable.getMessage(), unreadable);
+            throw new IOException("invalid " + kind + " address: " + unreadable.getMessage(), unreadable);
         }
         return found;
     }

@@ -43,9 +43,8 @@ final class SearchPage {
         String text = visit.parameter("text").strip();
         List<Hit> hits = text.isEmpty() ? List.of() : find(visit, text);
         if (hits.size() == 1) return Visit.goOn(hits.getFirst().address);
-        return visit.show(text.isEmpty() ? "Search" : "Search for " + text, "", hits.isEmpty()
-                ? Html.of("<p class=\"empty\">Nothing begins with this. Type a bucket, bucket/object, a user, a server,"
-                        + " the number of a volume, or the id of a refused request.</p>")
+        return visit.show(text.isEmpty() ? "Search" : "Search results for " + text, "", hits.isEmpty()
+                ? Html.of("<p class=\"empty\">No results. Search by bucket, bucket/object, user, server, volume ID," + " or the ID of a rejected request.</p>")
                 : Html.of("<ul class=\"hits\">{}</ul>", Html.join(hits.stream().map(hit -> Html.of(
                         "<li><a href=\"{}\">{}</a> <span class=\"quiet\">{}</span>", hit.address, hit.name, hit.what)))));
     }
@@ -53,7 +52,7 @@ final class SearchPage {
     private List<Hit> find(Visit visit, String text) throws IOException {
         List<Hit> hits = new ArrayList<>();
         if (visit.session().may(Right.READ)) {
-            if (RefusedRequest.isId(text)) hits.add(new Hit("refused request", text, PageLinks.to("why", "where", text)));
+            if (RefusedRequest.isId(text)) hits.add(new Hit("rejected request", text, PageLinks.to("why", "where", text)));
             cluster.view().topology().nodes().map(NodeView::id).filter(id -> id.contains(text)).limit(MOST)
                     .forEach(id -> hits.add(new Hit("volume server", id, PageLinks.to("volumes", "server", id))));
             if (text.matches("[1-9][0-9]{0,8}") && cluster.view().topology().volumes().anyMatch(volume -> text.equals(volume.id() + ""))) {
@@ -79,6 +78,6 @@ final class SearchPage {
         String bucket = text.substring(0, slash);
         return storage.ask(s3 -> s3.listObjectsV2(all -> all.bucket(bucket).prefix(text.substring(slash + 1)).maxKeys(MOST)
                 .overrideConfiguration(UserStorage.as(visit.session())))).contents().stream().map(S3Object::key)
-                .map(key -> new Hit("object of " + bucket, key, PageLinks.to("object", "bucket", bucket, "key", key))).toList();
+                .map(key -> new Hit("object in " + bucket, key, PageLinks.to("object", "bucket", bucket, "key", key))).toList();
     }
 }

@@ -73,7 +73,7 @@ class ConsoleTest {
 
     /** Makes a user with a key. @param role as the page has it */
     private static AccessKey user(Browser administrator, String name, String role) throws Exception {
-        assertThat(administrator.send("user-create", "name", name, "role", role).body()).contains("The user " + name + " is there");
+        assertThat(administrator.send("user-create", "name", name, "role", role).body()).contains("User " + name + " created");
         String page = administrator.send("key-create", "user", name).body();
         Matcher key = Pattern.compile("ACCESS_KEY_ID=(\\S+)\\s+export AWS_SECRET_ACCESS_KEY=(\\S+)").matcher(page);
         assertThat(key.find()).as(page).isTrue();
@@ -85,10 +85,10 @@ class ConsoleTest {
         String link = cluster.startConsole(ConsoleConfig.Options.USUAL).loginLink().orElseThrow();
         String token = link.substring(link.indexOf('=') + 1);
         try (Browser first = new Browser(link); Browser second = new Browser(link)) {
-            assertThat(first.open(link).body()).as("looking does not use it up").contains(token);
+            assertThat(first.open(link).body()).as("opening the link does not consume it").contains(token);
             assertThat(first.open(link).body()).contains(token);
-            assertThat(first.send("login", "link", token).body()).contains("All is well");
-            assertThat(second.send("login", "link", token).body()).contains("This link was used before");
+            assertThat(first.send("login", "link", token).body()).contains("<h2>Healthy</h2>");
+            assertThat(second.send("login", "link", token).body()).contains("This login link has already been used");
             assertThat(second.open("buckets").body()).contains("Access key");
         }
     }
@@ -105,7 +105,7 @@ class ConsoleTest {
                         .isEqualTo(405);
             }
             assertThat(browser.open("buckets").body()).doesNotContain("foreign");
-            assertThat(browser.send("bucket-create", "name", "own-page").body()).contains("The bucket own-page is there");
+            assertThat(browser.send("bucket-create", "name", "own-page").body()).contains("Bucket own-page created");
             assertThat(browser.open("events").body()).contains("bucket own-page created").doesNotContain("foreign");
         }
     }
@@ -115,18 +115,18 @@ class ConsoleTest {
         try (Browser administrator = loggedIn(cluster.firstKey);
                 Browser viewer = loggedIn(user(administrator, "vera", "viewer"));
                 Browser stranger = loggedIn(user(administrator, "otto", "none"))) {
-            assertThat(viewer.open("servers").body()).contains("connected").doesNotContain("Move all volumes away");
+            assertThat(viewer.open("servers").body()).contains("Online").doesNotContain("Evacuate volumes");
             assertThat(viewer.send("run", "action", "repair").statusCode()).isEqualTo(404);
             assertThat(viewer.send("repairs-change", "change", "pause").statusCode()).isEqualTo(404);
-            assertThat(viewer.open("repairs").body()).contains("By the masters themselves").doesNotContain("Pause all repairs");
+            assertThat(viewer.open("repairs").body()).contains("Automatic repairs").doesNotContain("Pause repairs");
             assertThat(viewer.send("bucket-create", "name", "of-vera").statusCode()).isEqualTo(403);
             assertThat(stranger.open("servers").statusCode()).isEqualTo(404);
             administrator.send("bucket-create", "name", "given");
             String[] owner = {"bucket", "given", "owner", "otto"};
             assertThat(viewer.send("bucket-owner", owner).statusCode()).isEqualTo(404);
-            assertThat(administrator.send("bucket-owner", owner).body()).contains("The bucket belongs to otto", "value=\"otto\"");
-            assertThat(stranger.open("").body()).as("begins with buckets").contains("<h1>Buckets").doesNotContain("Events");
-            assertThat(stranger.open("users").body()).as("sees itself").contains("<h1>otto").doesNotContain("vera");
+            assertThat(administrator.send("bucket-owner", owner).body()).contains("Bucket owner set to otto", "value=\"otto\"");
+            assertThat(stranger.open("").body()).as("lands on the bucket list").contains("<h1>Buckets").doesNotContain("Events");
+            assertThat(stranger.open("users").body()).as("sees only their own user").contains("<h1>otto").doesNotContain("vera");
             assertThat(stranger.send("key-create", "user", "admin").statusCode()).isEqualTo(403);
         }
     }
@@ -143,10 +143,10 @@ class ConsoleTest {
         try (Browser administrator = loggedIn(cluster.firstKey); Browser owner = loggedIn(new AccessKey("AKIAROOT", "secret"));
                 Browser ben = loggedIn(user(owner, "ben", "writer"))) {
             administrator.send("bucket-create", "name", "commons");
-            assertThat(ben.open("user").body()).contains("<h1>ben", "AmazonS3FullAccess").doesNotContain("Delete this user");
+            assertThat(ben.open("user").body()).contains("<h1>ben", "AmazonS3FullAccess").doesNotContain("Delete user");
             assertThat(ben.open("objects?bucket=commons").statusCode()).isEqualTo(403);
             assertThat(administrator.open("why?where=commons&user=222222222222:ben").body())
-                    .contains("Because the bucket is of another account, and its policy does not let 222222222222:ben write");
+                    .contains("Write blocked: the bucket belongs to another account, and its policy does not allow" + " 222222222222:ben to write");
         }
     }
 
@@ -174,10 +174,10 @@ class ConsoleTest {
             String[] form = {"bucket", "moves", "key", "a", "do", "move", "to", "moves/b"};
             HttpResponse<String> refused = browser.send("object-copy", form);
             assertThat(refused.statusCode()).as(refused.body()).isEqualTo(409);
-            assertThat(refused.body()).contains("there is an object moves/b already");
+            assertThat(refused.body()).contains("object moves/b already exists");
             assertThat(browser.open("download?bucket=moves&key=b").body()).isEqualTo("x=b");
             form[7] = "moves/c";
-            assertThat(browser.send("object-copy", form).body()).contains("The object is here now");
+            assertThat(browser.send("object-copy", form).body()).contains("Object moved");
             assertThat(browser.open("objects?bucket=moves").body()).contains("Select c").doesNotContain("Select a");
         }
     }
@@ -190,27 +190,27 @@ class ConsoleTest {
             administrator.send("bucket-create", "name", "shared");
             assertThat(gina.open("objects?bucket=shared").statusCode()).isEqualTo(403);
             String policy = administrator.send("policy-create", "policy", "shared-all", "document", document.formatted("")).body();
-            assertThat(policy).contains("The policy is there", "&quot;arn:aws:s3:::shared&quot;", "nobody");
+            assertThat(policy).contains("Policy created", "&quot;arn:aws:s3:::shared&quot;", "<dd>None");
             String arn = "arn:aws:iam::000000000000:policy/shared-all";
             assertThat(policy).contains(arn);
             administrator.send("group-create", "name", "sharers");
             assertThat(administrator.send("policy-give", "kind", "Group", "holder", "sharers", "policy", arn).body())
                     .contains("shared-all");
-            assertThat(administrator.send("group-join", "group", "sharers", "user", "gina").body()).contains("gina belongs to sharers");
-            Await.until("the group's policy counts", Await.LONGEST, () -> gina.open("objects?bucket=shared").statusCode() == 200);
+            assertThat(administrator.send("group-join", "group", "sharers", "user", "gina").body()).contains("User gina added to group sharers");
+            Await.until("the group's policy takes effect", Await.LONGEST, () -> gina.open("objects?bucket=shared").statusCode() == 200);
             for (int version = 0; version < 6; version++) {
                 assertThat(administrator.send("policy-store", "arn", arn, "document", document.formatted(version)).body())
-                        .contains("The policy counts", "shared" + version + "&quot;", "group sharers");
+                        .contains("Policy updated", "shared" + version + "&quot;", "group sharers");
             }
             assertThat(administrator.send("policy-store", "arn", arn, "document", "{").statusCode()).isEqualTo(400);
             assertThat(new IamFiles(new LocalFileTree(cluster.files), InstantSource.system()).require(RecordKind.POLICIES, "shared-all")
-                    .details().getVersionsCount()).as("old versions, of which a refused document costs none").isEqualTo(4);
-            assertThat(administrator.send("policy-delete", "arn", arn).statusCode()).as("somebody has it").isEqualTo(409);
+                    .details().getVersionsCount()).as("old versions; a rejected document must not evict one").isEqualTo(4);
+            assertThat(administrator.send("policy-delete", "arn", arn).statusCode()).as("still attached").isEqualTo(409);
             assertThat(administrator.send("own-policy-store", "kind", "User", "holder", "gina", "policy", "own", "document",
-                    document.formatted("-not")).body()).contains("of its own");
+                    document.formatted("-not")).body()).contains("<td>Inline<td>");
             assertThat(administrator.open("own-policy?kind=User&holder=gina&policy=own").body()).contains("shared-not");
-            assertThat(administrator.send("group-delete", "name", "sharers").body()).contains("The group sharers is deleted");
-            assertThat(administrator.send("policy-delete", "arn", arn).body()).contains("The policy is deleted");
+            assertThat(administrator.send("group-delete", "name", "sharers").body()).contains("Group sharers deleted");
+            assertThat(administrator.send("policy-delete", "arn", arn).body()).contains("Policy deleted");
             assertThat(administrator.open("users?after=gina").body()).contains("<h1>Users").doesNotContain(">gina<");
             assertThat(gina.send("policy-give", "kind", "User", "holder", "gina", "policy", "arn:aws:iam::aws:policy/AdministratorAccess")
                     .statusCode()).isEqualTo(403);
@@ -228,7 +228,7 @@ class ConsoleTest {
             assertThat(olga.send("bucket-delete", "name", "kept", "typed", "kept").statusCode()).isEqualTo(403);
             assertThat(olga.open("objects?bucket=kept").body()).contains("a.txt");
             administrator.send("bucket-policy", "bucket", "kept", "policy", "");
-            assertThat(olga.send("bucket-delete", "name", "kept", "typed", "kept").body()).contains("kept is deleted");
+            assertThat(olga.send("bucket-delete", "name", "kept", "typed", "kept").body()).contains("Bucket kept deleted");
         }
     }
 
@@ -253,25 +253,25 @@ class ConsoleTest {
             try (Browser desk = loggedIn(key); Browser phone = loggedIn(key)) {
                 assertThat(phone.open(there).body()).contains("<h1>Buckets");
                 String own = desk.open("sessions").body();
-                assertThat(own).contains("this is you", key.id(), "127.0.0.1").doesNotContain(cluster.firstKey.id());
+                assertThat(own).contains("Current session", key.id(), "127.0.0.1").doesNotContain(cluster.firstKey.id());
                 List<String> ids = sessions(own);
-                assertThat(ids).as("the other one").hasSize(1);
+                assertThat(ids).as("the other session").hasSize(1);
                 assertThat(sessions(administrator.open("sessions").body())).containsAll(ids);
-                assertThat(desk.openAs(ids.getFirst(), "buckets").body()).as("what the filer has").contains("<h1>Log in");
-                assertThat(desk.send("session-end", "id", ids.getFirst()).body()).contains("The session is ended");
+                assertThat(desk.openAs(ids.getFirst(), "buckets").body()).as("the id stored in the filer is not a valid cookie").contains("<h1>Log in");
+                assertThat(desk.send("session-end", "id", ids.getFirst()).body()).contains("Session revoked");
                 assertThat(phone.open(there).body()).contains("<h1>Log in");
                 assertThat(phone.open("buckets").body()).contains("<h1>Log in");
                 try (Browser second = loggedIn(cluster.firstKey)) {
                     String ofSara = ids.getFirst().substring(0, 17);
                     for (String id : sessions(second.open("sessions").body())) {
                         if (id.startsWith(ofSara)) continue;
-                        assertThat(desk.send("session-end", "id", id).statusCode()).as("those of others").isEqualTo(404);
+                        assertThat(desk.send("session-end", "id", id).statusCode()).as("another user's session").isEqualTo(404);
                     }
                     assertThat(second.open("buckets").body()).contains("<h1>Buckets");
                 }
                 for (int login = 0; login < 21; login++) loggedIn(key).close();
                 for (int login = 0; login < 3; login++) phone.send("login", "key", key.id(), "secret", key.secret());
-                assertThat(sessions(phone.open("sessions").body())).as("beside this one, which ended those before").hasSize(19);
+                assertThat(sessions(phone.open("sessions").body())).as("sessions besides the current one, whose login ended its predecessors").hasSize(19);
                 assertThat(cluster.shell("sven", "console.session.end -user=sara")).isTrue();
                 assertThat(phone.open(there).body()).contains("<h1>Log in");
             }
@@ -293,35 +293,36 @@ class ConsoleTest {
                     provider.fault = fault;
                     HttpResponse<String> answer = anna.open("login-with?provider=staff");
                     if (fault == TestProvider.Fault.NONE) assertThat(answer.body()).contains("anna.smith (Staff ID)");
-                    else assertThat(answer.body()).as(fault.name()).contains("Staff ID: the token", "Access key");
+                    else assertThat(answer.body()).as(fault.name()).contains("Access key")
+                            .containsPattern("Staff ID: (invalid token|the token expired)");
                 }
                 provider.fault = TestProvider.Fault.NONE;
                 String here = "http://" + other.server().address().http() + "/";
                 for (String path : List.of("", "kelp/")) {
                     anna.openFrom(here + path + "login?left=x", "login-with?provider=staff");
-                    assertThat(provider.back).as("as the browser sees it").isEqualTo(here + path + "login-back");
+                    assertThat(provider.back).as("redirect URI as seen by the browser").isEqualTo(here + path + "login-back");
                 }
                 anna.openFrom("http://evil.example/login", "login-with?provider=staff");
                 assertThat(provider.back).isEqualTo(here + "login-back");
-                assertThat(anna.open("login-back?code=code-1&state=x").body()).as("somebody else's")
-                        .contains("was not begun in this browser");
+                assertThat(anna.open("login-back?code=code-1&state=x").body()).as("another browser's login")
+                        .contains("was started in a different browser");
 
                 provider.seconds = -1;
-                assertThat(anna.open("login-with?provider=staff").body()).as("the role may read").contains("<h1>Buckets");
+                assertThat(anna.open("login-with?provider=staff").body()).as("the role has read access").contains("<h1>Buckets");
                 assertThat(anna.send("bucket-create", "name", "of-anna").statusCode()).isEqualTo(403);
-                assertThat(anna.open("users").body()).as("no user of IAM").contains("<h1>Who is logged in", "Staff ID", "this is you");
-                assertThat(anna.send("logout").body()).contains("You may still be logged in at Staff ID");
+                assertThat(anna.open("users").body()).as("not an IAM user").contains("<h1>Active sessions", "Staff ID", "Current session");
+                assertThat(anna.send("logout").body()).contains("may still be logged in to Staff ID");
                 anna.open("login-with?provider=staff");
                 provider.subject = "mallory";
-                assertThat(anna.open("buckets").body()).as("the provider does not renew it").contains("<h1>Log in");
-                assertThat(anna.open("login-with?provider=staff").body()).contains("may not use this console");
+                assertThat(anna.open("buckets").body()).as("the provider rejects the renewal").contains("<h1>Log in");
+                assertThat(anna.open("login-with?provider=staff").body()).contains("not authorized to use this console");
                 provider.subject = "anna";
                 anna.open("login-with?provider=staff");
                 provider.stop();
                 assertThat(anna.open("buckets").statusCode()).isEqualTo(503);
                 HttpResponse<String> silent = anna.open("login-with?provider=staff");
                 assertThat(silent.statusCode()).isEqualTo(502);
-                assertThat(silent.body()).contains("does not answer. You can log in with an access key", "Secret key");
+                assertThat(silent.body()).contains("is unreachable. You can log in with an access key", "Secret key");
                 assertThat(anna.send("login", "key", cluster.firstKey.id(), "secret", cluster.firstKey.secret()).body())
                         .contains("Log out");
             } finally {
@@ -363,11 +364,11 @@ class ConsoleTest {
                         "action=\"object-restore\".*?name=\"key\" value=\"([^\"]+)\".*?name=\"version\" value=\"([^\"]+)\"", Pattern.DOTALL)
                         .matcher(page);
                 assertThat(form.find()).as(page).isTrue();
-                assertThat(form.group(1)).as("browsers change line breaks in fields").doesNotContain("\n");
+                assertThat(form.group(1)).as("browsers normalize line breaks in form fields").doesNotContain("\n");
                 assertThat(browser.send("object-restore", "bucket", "special", "key", form.group(1), "version", form.group(2)).body())
-                        .contains("This version is the latest now");
+                        .contains("Version restored. It is now the current version");
                 assertThat(browser.open("download?" + address).body()).as(key).isEqualTo("x=first");
-                assertThat(page.contains("fs.meta.cat")).as("a command only if it means this object").isEqualTo(!key.contains(";"));
+                assertThat(page.contains("fs.meta.cat")).as("the shell command is shown only if it addresses this object").isEqualTo(!key.contains(";"));
             }
             assertThat(browser.send("objects-delete", "bucket", "special", "folder", "d").statusCode()).isEqualTo(400);
             assertThat(browser.send("objects-delete", "bucket", "special", "folder", "").statusCode()).isEqualTo(400);
@@ -380,14 +381,14 @@ class ConsoleTest {
     void wrongAddressesAreExplained() throws Exception {
         try (Browser stranger = browser(); Browser browser = loggedIn(cluster.firstKey)) {
             assertThat(stranger.open("a/b/c").body()).contains("<h1>Log in");
-            assertThat(browser.open("a/b/c").body()).contains("There is no such page").contains("href=\"./../../\"");
+            assertThat(browser.open("a/b/c").body()).contains("Page not found").contains("href=\"./../../\"");
             browser.send("bucket-create", "name", "addresses");
             browser.send("upload?step=whole&bucket=addresses&key=a", "x", "y");
             for (String page : List.of("bucket?name=a/b", "bucket", "objects", "object", "object?bucket=addresses", "why?where=/a/../b",
                     "object?bucket=addresses&key=a&hours=1&host=http://a_b%7C", "bucket?name=addresses&days=x")) {
                 HttpResponse<String> answer = browser.open(page);
                 assertThat(answer.statusCode()).as(page + ": " + answer.body()).isBetween(400, 499);
-                assertThat(answer.body()).as(page).contains("This cannot be shown");
+                assertThat(answer.body()).as(page).contains("Cannot load this page");
             }
         }
     }
@@ -396,7 +397,7 @@ class ConsoleTest {
     void aNewSecretStaysOnThePage() throws Exception {
         try (Browser browser = loggedIn(cluster.firstKey)) {
             browser.send("user-create", "name", "ines", "role", "none");
-            assertThat(browser.open("users").body()).as("the script takes it anew").contains("id=\"as-of\"");
+            assertThat(browser.open("users").body()).as("the page auto-refreshes").contains("id=\"as-of\"");
             assertThat(browser.send("key-create", "user", "ines").body()).contains("ACCESS_KEY_ID").doesNotContain("id=\"as-of\"");
         }
     }
@@ -409,9 +410,9 @@ class ConsoleTest {
             assertThat(links).as("master, volume server, filer").hasSizeGreaterThanOrEqualTo(3);
             for (String link : links) {
                 assertThat(browser.open(link).body()).contains("<code>weed server</code>, version 30GB 4.44 kelp-9",
-                        "<code>-dir</code><td>/da ta<td>environment<td>.", "Those with their defaults: 1");
+                        "<code>-dir</code><td>/da ta<td>environment<td>.", "Flags at default values (1)");
             }
-            assertThat(browser.open("flags?server=127.0.0.1%3A1").statusCode()).as("it asks only servers of the cluster").isEqualTo(404);
+            assertThat(browser.open("flags?server=127.0.0.1%3A1").statusCode()).as("only cluster members are queried").isEqualTo(404);
         }
     }
 
@@ -426,50 +427,50 @@ class ConsoleTest {
             server.close();
             Await.until("the server is down", Await.LONGEST, () -> browser.open("servers").body()
                     .contains("<tr class=\"down\"><th scope=\"row\">" + name));
-            assertThat(browser.open("").body()).contains("Volume server " + name + " is down since");
+            assertThat(browser.open("").body()).contains("Volume server " + name + " has been down since");
             assertThat(browser.open("events").body()).contains("volume server " + name + " is down");
-            Await.until("nobody else can take the second copy", Await.LONGEST, () -> browser.open("repairs").body()
-                    .contains(">needs you</span><td>volume "));
-            Matcher stuck = Pattern.compile(">needs you</span><td>volume (\\d+) ").matcher(browser.open("repairs").body());
+            Await.until("no server can take the second replica", Await.LONGEST, () -> browser.open("repairs").body()
+                    .contains(">Action required</span><td>volume "));
+            Matcher stuck = Pattern.compile(">Action required</span><td>volume (\\d+) ").matcher(browser.open("repairs").body());
             assertThat(stuck.find()).isTrue();
             assertThat(browser.send("repairs-change", "change", "first", "volume", stuck.group(1)).body())
-                    .contains("does not wait for a repair");
+                    .contains("has no pending repair");
             assertThat(browser.send("repairs-change", "change", "pause").body())
-                    .contains("Repairs are paused until", "(cluster.repairs -pause)", ">Let repairs go on<");
-            assertThat(browser.open("").body()).contains("Repairs are paused since", "by admin, so lost copies are not made again")
-                    .doesNotContain("made by themselves");
+                    .contains("Repairs paused until", "(cluster.repairs -pause)", ">Resume repairs<");
+            assertThat(browser.open("").body()).contains("Repairs were paused at", "by admin, so missing replicas are not being recreated")
+                    .doesNotContain("recreated automatically");
             assertThat(browser.send("repairs-change", "change", "MBps", "speed", "20").body())
-                    .contains("at most 20 MiB a second", "value=\"20\"");
-            assertThat(browser.send("repairs-change", "change", "resume").body()).contains("Repairs go on", ">Pause all repairs<");
-            assertThat(browser.open("").body()).doesNotContain("are paused");
+                    .contains("limited to 20 MiB/s", "value=\"20\"");
+            assertThat(browser.send("repairs-change", "change", "resume").body()).contains("Repairs resumed", ">Pause repairs<");
+            assertThat(browser.open("").body()).doesNotContain("were paused", "been paused");
             assertThat(browser.open("events").body()).contains("cluster.repairs -pause<td>admin");
-            assertThat(browser.send("run", "action", "forget", "server", name).body()).contains("Started: cluster.forget -node=" + name);
-            Await.until("it is forgotten", Await.LONGEST, () -> !browser.open("servers").body().contains(name));
+            assertThat(browser.send("run", "action", "forget", "server", name).body()).contains("Job started: cluster.forget -node=" + name);
+            Await.until("the server is removed", Await.LONGEST, () -> !browser.open("servers").body().contains(name));
             assertThat(browser.open(master + "/col/delete?collection=pair").statusCode()).isLessThan(300);
-            Await.until("all is well again", Await.LONGEST, () -> browser.open("").body().contains("All is well"));
+            Await.until("the cluster is healthy again", Await.LONGEST, () -> browser.open("").body().contains("<h2>Healthy</h2>"));
         }
     }
 
     @Test
     void saysWhySomethingCannotBeWritten() throws Exception {
         try (Browser browser = loggedIn(cluster.firstKey)) {
-            assertThat(browser.open("why?where=nowhere").body()).contains("Because there is no bucket nowhere");
+            assertThat(browser.open("why?where=nowhere").body()).contains("Write blocked: bucket nowhere does not exist");
             browser.send("bucket-create", "name", "forbidden");
             browser.send("user-create", "name", "rita", "role", "reader");
-            assertThat(browser.open("why?where=forbidden&user=rita").body()).contains("nothing allows rita to write here");
-            assertThat(browser.open("why?where=forbidden&user=admin").body()).contains("Nothing speaks against it");
+            assertThat(browser.open("why?where=forbidden&user=rita").body()).contains("no policy allows rita to write here");
+            assertThat(browser.open("why?where=forbidden&user=admin").body()).contains("All checks passed");
             assertThat(cluster.shell("sven", "fs.configure -locationPrefix=/buckets/forbidden/ -readOnly -apply")).isTrue();
             assertThat(browser.open("events").body()).contains("-readOnly -apply<td>sven <span class=\"quiet\">10.0.0.9");
-            assertThat(browser.open("why?where=forbidden").body()).contains("is read-only", ">Allow changes there<");
+            assertThat(browser.open("why?where=forbidden").body()).contains("is read-only", ">Make path writable<");
             browser.send("run", "action", "writable-path", "path", "/buckets/forbidden/");
-            Await.until("changes are allowed", Await.LONGEST,
-                    () -> browser.open("why?where=forbidden").body().contains("Nothing speaks against it"));
+            Await.until("the path is writable", Await.LONGEST,
+                    () -> browser.open("why?where=forbidden").body().contains("All checks passed"));
             HttpResponse<String> refused = browser.put(cluster.gateway.server().address().http() + "/forbidden/a.txt", "x");
             assertThat(refused.statusCode()).isEqualTo(403);
             String id = refused.headers().firstValue("x-amz-request-id").orElseThrow();
-            Await.until("the refusal is known", Await.LONGEST, () -> browser.open("why?where=" + id).body().contains(
-                    "PUT_OBJECT of /buckets/forbidden/a.txt was refused: AccessDenied"));
-            assertThat(browser.open("why?where=" + id).body()).contains("Because it was not signed with an access key");
+            Await.until("the rejection is recorded", Await.LONGEST, () -> browser.open("why?where=" + id).body().contains(
+                    "PUT_OBJECT on /buckets/forbidden/a.txt was rejected: AccessDenied"));
+            assertThat(browser.open("why?where=" + id).body()).contains("Write blocked: the request was not signed with a valid access key");
         }
     }
 
@@ -486,9 +487,9 @@ class ConsoleTest {
             return report;
         });
         try (Browser browser = loggedIn(cluster.firstKey)) {
-            assertThat(browser.open("copies").body()).contains("there:8888", "silent for", ">Pause<", ">Try again<", ">Forget<");
+            assertThat(browser.open("copies").body()).contains("there:8888", "No report for", ">Pause<", ">Retry<", ">Remove<");
             String[] form = {"copy", report.name(), "to", "pause"};
-            assertThat(browser.send("copy-change", form).body()).contains("does that within seconds");
+            assertThat(browser.send("copy-change", form).body()).contains("will apply it within a few seconds");
             EntryPath wanted = WantedState.path(report.name());
             assertThat(WantedState.parse(files.find(wanted).orElseThrow().getContent()).isPaused()).isTrue();
             form[3] = "retry";
@@ -497,7 +498,7 @@ class ConsoleTest {
             assertThat(both.isPaused()).isTrue();
             assertThat(both.retried()).isAfter(Instant.EPOCH);
             assertThat(browser.send("copy-change", "copy", report.name(), "to", "skip", "path", "%2Fphotos%2Fa").body())
-                    .contains(">Skip it until it changes<");
+                    .contains(">Skip until next change<");
             WantedState skipping = WantedState.parse(files.find(wanted).orElseThrow().getContent());
             assertThat(skipping.skippedSince(both)).containsExactly("/photos/a");
             form[3] = "forget";
@@ -551,11 +552,11 @@ class ConsoleTest {
         URI start = URI.create("http://" + other.server().address().http() + "/kelp/");
         try (Browser browser = new Browser(start.toString())) {
             assertThat(browser.send("login", "key", "root", "secret", "wrong").statusCode()).isEqualTo(403);
-            assertThat(browser.send("login", "key", "root", "secret", "pass").body()).contains("All is well");
+            assertThat(browser.send("login", "key", "root", "secret", "pass").body()).contains("<h2>Healthy</h2>");
             assertThat(browser.open("console.css").statusCode()).isEqualTo(200);
-            assertThat(browser.send("bucket-create", "name", "never").body()).contains("changes nothing");
+            assertThat(browser.send("bucket-create", "name", "never").body()).contains("the console is read-only");
         }
         other.server().close();
-        assertThat(directory.resolve("admin/console-history")).as("the charts go on after a restart").isNotEmptyFile();
+        assertThat(directory.resolve("admin/console-history")).as("chart history survives a restart").isNotEmptyFile();
     }
 }

@@ -65,10 +65,10 @@ final class ChangeRecorder {
         CreateEntryRequest request = CreateEntryRequest.newBuilder()
                 .setDirectory(Event.DIRECTORY.toString()).setEntry(event.file()).build();
         try {
-            session.filers().ask("event", session.filer().address(), LONGEST, stub -> stub.createEntry(request));
+            session.filers().ask("recording the event", session.filer().address(), LONGEST, stub -> stub.createEntry(request));
         } catch (ServerCallException silent) {
             // Clusters without a filer have no list of events.
-            LOG.debug("no filer keeps the event: {}", silent.getMessage());
+            LOG.debug("failed to store the event in a filer: {}", silent.getMessage());
         }
     }
 

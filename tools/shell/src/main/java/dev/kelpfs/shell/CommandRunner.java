@@ -91,10 +91,10 @@ final class CommandRunner {
     private End run(ShellCommand command, FlagValues flags, List<String> rest, String text) throws InterruptedException {
         for (Flag flag : flags.changed()) {
             if (flag.support() instanceof FeatureStatus.Refused(var what)) {
-                return failed(command.name() + ": this release has no " + what + ", which -" + flag.name() + " asks for; nothing was done");
+                return failed(command.name() + ": -" + flag.name() + " is not supported, because this release has no " + what + "; no changes were made");
             }
             if (flag.support() instanceof FeatureStatus.Later(var what)) {
-                err.println("-" + flag.name() + " has no effect yet: this release has no " + what);
+                err.println("-" + flag.name() + " is ignored: this release has no " + what);
             }
             if (flag.support() instanceof FeatureStatus.Unneeded(var why)) {
                 err.println("-" + flag.name() + " has no effect: " + why);
@@ -103,7 +103,7 @@ final class CommandRunner {
         if (command.needsLock()) {
             if (!session.lock().confirm()) {
                 return failed(command.name() + (session.lock().isLost() ? ": " + session.lock().lossMessage()
-                        : " needs the lock, which is not held: run lock first"));
+                        : " requires the admin lock; run lock first"));
             }
             session.lock().setActivity(text);
         }
@@ -119,7 +119,7 @@ final class CommandRunner {
         } catch (RuntimeException bug) {
             // Continues after a bug, because a later command may release the lock.
             LOG.error("{}", text, bug);
-            return failed(command.name() + ": internal error, " + bug + "; weed shell -debug shows where");
+            return failed(command.name() + ": internal error: " + bug + "; run weed shell -debug for a stack trace");
         } finally {
             out.flush();
         }

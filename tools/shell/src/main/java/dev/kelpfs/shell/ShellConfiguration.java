@@ -25,7 +25,7 @@ public final class ShellConfiguration {
         String key = "cluster." + name + ".master";
         String masters = configuration.text(key, "");
         if (!masters.isEmpty()) return Optional.of(masters);
-        throw new ConfigurationException("shell.toml has no " + key + "; add it, or name the masters with -master");
+        throw new ConfigurationException(key + " is not set in shell.toml; add it, or pass -master");
     }
 
     /**

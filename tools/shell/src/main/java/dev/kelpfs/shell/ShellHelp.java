@@ -13,8 +13,8 @@ import java.util.TreeMap;
 final class ShellHelp {
     /** The built-in commands of the shell with their descriptions. */
     private static final SortedMap<String, String> OWN_WORDS = new TreeMap<>(Map.of(
-            "help", "this list, or what one command does: help volume.list; also ?",
-            "exit", "leave; also quit"));
+            "help", "list commands, or describe one, e.g. help volume.list; alias: ?",
+            "exit", "exit the shell; alias: quit"));
 
     private final List<ShellCommand> commands;
 
@@ -35,9 +35,8 @@ final class ShellHelp {
     }
 
     static String of(ShellCommand command) {
-        String lock = command.needsLock() ? "Needs the lock.\n" : "";
-        return command.name() + ": " + command.summary() + "\n\n" + command.description().strip() + "\n" + lock
-                + "\nMore: " + command.name() + " -h\n";
+        String lock = command.needsLock() ? "Requires the admin lock.\n" : "";
+        return command.name() + ": " + command.summary() + "\n\n" + command.description().strip() + "\n" + lock + "\nFor options, run: " + command.name() + " -h\n";
     }
 
     static Set<String> ownWords() {

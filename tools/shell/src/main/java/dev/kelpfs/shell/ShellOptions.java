@@ -24,7 +24,7 @@ public record ShellOptions(
         Supplier<Configuration> notifications) {
     public ShellOptions {
         masters = List.copyOf(masters);
-        if (masters.isEmpty()) throw new IllegalArgumentException("a shell needs the address of a master");
+        if (masters.isEmpty()) throw new IllegalArgumentException("at least one master address is required");
     }
 
     /** Options of a shell that knows no queues. */

@@ -50,7 +50,7 @@ final class TerminalLines implements LineSource {
             reader.getHistory().attach(reader);
         } catch (UncheckedIOException unreadable) {
             // The file is not one of ours, so it is left as it is and no history is saved.
-            LOG.warn("{} is not a valid history file, so no history is saved: {}; delete it", historyFile, unreadable.getMessage());
+            LOG.warn("history is disabled because {} is not a valid history file: {}; delete it", historyFile, unreadable.getMessage());
             reader.setVariable(LineReader.HISTORY_FILE, null);
         }
     }
@@ -76,7 +76,7 @@ final class TerminalLines implements LineSource {
             reader.getHistory().save();
         } catch (IOException lost) {
             // The file may belong to another user. That does not affect the commands that were run.
-            LOG.warn("the history of this shell cannot be saved: {}", lost.toString());
+            LOG.warn("cannot save the shell history: {}", lost.toString());
         } finally {
             terminal.close();
         }

@@ -23,7 +23,7 @@ class AdminLockTest {
     /** Ends one wait of the renewing thread, and waits until it requests the lease. */
     private void renewal(FakeCluster cluster, int asked) throws InterruptedException {
         waits.release();
-        Await.until("the lease is asked for " + asked + " times", LIMIT, () -> cluster.master.messages.size() == asked);
+        Await.until("the lease has been requested " + asked + " times", LIMIT, () -> cluster.master.messages.size() == asked);
     }
 
     @Test
@@ -38,7 +38,7 @@ class AdminLockTest {
             assertThat(cluster.master.messages).containsExactly("", "volume.vacuum");
             later(9);
             // The response to the renewal may not have arrived yet.
-            Await.until("held 13 s after it was taken, 9 s after it was renewed", LIMIT, lock::isHeld);
+            Await.until("held 13 s after acquisition and 9 s after renewal", LIMIT, lock::isHeld);
 
             cluster.master.otherHolder = "10.0.0.1";
             cluster.master.refusals.set(Integer.MAX_VALUE);
@@ -50,7 +50,7 @@ class AdminLockTest {
             // knowledge.
             cluster.master.otherHolder = "";
             waits.release(3);
-            Await.until("the waits are over", LIMIT, () -> waits.availablePermits() == 0);
+            Await.until("all wake-ups are consumed", LIMIT, () -> waits.availablePermits() == 0);
             assertThat(cluster.master.messages).hasSize(3);
             assertThat(lock.isHeld()).isFalse();
         }
@@ -66,7 +66,7 @@ class AdminLockTest {
             later(8);
             cluster.master.token.set(5L << 32 | 2);
             assertThat(lock.confirm()).isTrue();
-            assertThat(cluster.master.messages).as("renewed, as two seconds are too few for a change").hasSize(2);
+            assertThat(cluster.master.messages).as("renewed, because two seconds is too short for a change").hasSize(2);
             later(3600);
             cluster.master.token.set(5L << 32 | 3);
             assertThat(lock.isHeld()).isFalse();
@@ -77,7 +77,7 @@ class AdminLockTest {
             cluster.master.token.set(6L << 32 | 4);
             assertThat(lock.confirm()).isFalse();
             assertThat(lock.isLost()).isTrue();
-            assertThat(cluster.master.releases).as("the lease that came too late is given back").hasValue(1);
+            assertThat(cluster.master.releases).as("the late lease is released").hasValue(1);
             lock.acquire(line -> { });
             assertThat(lock.confirm()).isTrue();
         }

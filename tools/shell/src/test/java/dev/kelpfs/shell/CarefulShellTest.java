@@ -40,7 +40,7 @@ class CarefulShellTest {
                 "volume.mark -node=127.0.0.1:8080 -readonly -volumeId=" + cutTo3, "volume.vacuum -volumeId=" + cutTo3,
                 "volume.list -volumeId=" + cutTo3, "volume.vacuum -volumeId=0")).isFalse();
         assertThat(cluster.err().lines()).hasSize(5)
-                .allMatch(line -> line.contains("-volumeId must be 1 to 4294967295, got "));
+                .allMatch(line -> line.contains("-volumeId must be between 1 and 4294967295, got "));
         assertThat(cluster.master.volumes).hasSize(3);
         assertThat(cluster.volumeServer.marks).isEmpty();
         assertThat(cluster.master.vacuums).isEmpty();
@@ -49,7 +49,7 @@ class CarefulShellTest {
     @Test
     void aListOfIdsThatNamesNoneIsNotAllOfThem() throws Exception {
         assertThat(cluster.shell("lock", "volume.vacuum -volumeId=,")).isFalse();
-        assertThat(cluster.err()).contains("-volumeId names no volume, got \",\"");
+        assertThat(cluster.err()).contains("-volumeId contains no volume id, got \",\"");
         assertThat(cluster.master.vacuums).isEmpty();
 
         assertThat(cluster.shell("lock", "volume.vacuum -volumeId=7,3,7")).isTrue();
@@ -59,8 +59,8 @@ class CarefulShellTest {
     @Test
     void theOlderWordForApplyWinsAlsoWhenItSaysNo() throws Exception {
         assertThat(cluster.shell("lock", "collection.delete -collection=pics -apply -force=false")).isTrue();
-        assertThat(cluster.out()).contains("this is a simulation");
-        assertThat(cluster.err()).contains("-force is the older word for -apply");
+        assertThat(cluster.out()).contains("dry run: would delete");
+        assertThat(cluster.err()).contains("-force is a legacy alias for -apply");
         assertThat(cluster.master.volumes).hasSize(3);
     }
 
@@ -70,7 +70,7 @@ class CarefulShellTest {
         assertThat(cluster.shell("lock", "collection.delete -collection=mistyped -apply")).isTrue();
         assertThat(cluster.out()).isEqualTo("collection mistyped is deleted\n");
         assertThat(cluster.shell("lock", "collection.delete -collection=mistyped -apply")).isFalse();
-        assertThat(cluster.err()).contains("there is no collection mistyped");
+        assertThat(cluster.err()).contains("collection mistyped not found");
     }
 
     /** A misspelt name is no reason to report that there is nothing to do. */
@@ -80,7 +80,8 @@ class CarefulShellTest {
             "volume.deleteEmpty -collectionPattern=pisc", "volume.fsck -collection=pisc", "ec.balance -collection=pisc",
             "ec.rebuild -collection=pisc", "ec.encode -collection=pisc"};
         assertThat(cluster.shell(commands)).isFalse();
-        assertThat(cluster.err().lines()).hasSize(commands.length - 1).allMatch(line -> line.contains("there is no collection pisc"));
+        assertThat(cluster.err().lines()).hasSize(commands.length - 1)
+                .allMatch(line -> line.matches(".*collection pisc\\*? not found.*"));
         assertThat(cluster.shell("volume.balance -collection=_default", "ec.balance -collection=_default")).isTrue();
     }
 
@@ -92,24 +93,24 @@ class CarefulShellTest {
         assertThat(cluster.err()).contains("-verbose has no effect: ", "-maxParallelization has no effect: ",
                 "-shardReplicaPlacement has no effect: ");
         assertThat(cluster.shell("ec.balance -dataCenter=nowhere")).isFalse();
-        assertThat(cluster.err()).contains("no server is in the data center nowhere");
+        assertThat(cluster.err()).contains("no servers in data center nowhere");
         assertThat(cluster.shell("lock", "ec.encode -diskType=hdd", "ec.balance -diskType=hdd", "ec.rebuild -diskType=hdd")).isTrue();
-        assertThat(cluster.shell("ec.balance -diskType=ssd")).as("what is not done is no success").isFalse();
-        assertThat(cluster.err()).contains("the disks are of these types: [hdd]");
+        assertThat(cluster.shell("ec.balance -diskType=ssd")).as("a flag that cannot be honored must fail").isFalse();
+        assertThat(cluster.err()).contains("the cluster has disk types [hdd]");
     }
 
     /** Who is told "no orphan data" takes it that all contents were read. */
     @Test
     void aFlagWhoseFeatureIsMissingIsRefused() throws Exception {
         assertThat(cluster.shell("volume.fsck -verifyNeedles", "volume.fsck -modifyTimeAgo=1h")).isFalse();
-        assertThat(cluster.err().lines()).hasSize(2).allMatch(line -> line.endsWith("; nothing was done"));
+        assertThat(cluster.err().lines()).hasSize(2).allMatch(line -> line.endsWith("; no changes were made"));
     }
 
     /** Servers report success for a volume that they do not have. */
     @Test
     void aVolumeThatIsNotThereIsNotUnmounted() throws Exception {
         assertThat(cluster.shell("lock", "volume.unmount -node=127.0.0.1:8080 -volumeId=99")).isFalse();
-        assertThat(cluster.err()).contains("there is no volume 99");
+        assertThat(cluster.err()).contains("volume 99 not found");
     }
 
     @Test
@@ -117,16 +118,16 @@ class CarefulShellTest {
         cluster.volumeServer.onMark = this::loseTheLock;
         assertThat(cluster.shell("lock", "volume.mark -collection=pics -readonly", "volume.vacuum", "lock", "volume.vacuum")).isFalse();
         assertThat(cluster.volumeServer.marks).hasSize(1);
-        assertThat(cluster.err().lines()).hasSize(2).allMatch(line -> line.contains("the lock is lost"))
-                .anyMatch(line -> line.contains("1 of 2 copies are not marked: the lock is lost"))
-                .allMatch(line -> line.contains("run lock and repeat the command"));
+        assertThat(cluster.err().lines()).hasSize(2).allMatch(line -> line.contains("the admin lock was lost"))
+                .anyMatch(line -> line.contains("failed to mark 1 of 2 replicas: the admin lock was lost"))
+                .allMatch(line -> line.contains("run lock and retry the command"));
         assertThat(cluster.master.vacuums).hasSize(1);
         cluster.master.vacuums.clear();
 
         cluster.master.onVacuum = this::loseTheLock;
         assertThat(cluster.shell("lock", "volume.vacuum -volumeId=3,7,8")).isFalse();
         assertThat(cluster.master.vacuums).hasSize(1);
-        assertThat(cluster.err()).contains("volume 7 and those after it: the lock is lost");
+        assertThat(cluster.err()).contains("skipped volume 7 and the remaining volumes: the admin lock was lost");
     }
 
     /** As on a machine that is so busy that the lease is renewed too late. */
@@ -164,7 +165,7 @@ class CarefulShellTest {
         assertThat(cluster.err()).isEmpty();
         assertThat(cluster.shell("lock", "volume.delete -node=" + address + " -volumeId=3")).isTrue();
         assertThat(cluster.shell("lock", "volume.delete -node=server7 -volumeId=7")).isFalse();
-        assertThat(cluster.err()).contains("the cluster has no volume server server7; it has 127.0.0.1:8080");
+        assertThat(cluster.err()).contains("volume server server7 not found; known servers: 127.0.0.1:8080");
     }
 
     @Test
@@ -172,27 +173,27 @@ class CarefulShellTest {
         assertThat(cluster.shell("volume.list -dataCenter=dc9", "volume.list -rack=r9", "volume.list -dataNode=10.9.9.9:8080",
                 "volume.list -dataCenter=dc1 -rack=r1 -dataNode=127.0.0.1:8080")).isTrue();
         assertThat(cluster.err().lines()).containsExactly(
-                "warning: the cluster has no data center dc9; it has dc1",
-                "warning: the cluster has no rack r9; it has r1",
-                "warning: the cluster has no volume server 10.9.9.9:8080; it has 127.0.0.1:8080");
+                "warning: data center dc9 not found; available: dc1",
+                "warning: rack r9 not found; available: r1",
+                "warning: volume server 10.9.9.9:8080 not found; available: 127.0.0.1:8080");
         assertThat(cluster.shell("volume.list -v=-1")).isFalse();
-        assertThat(cluster.err()).contains("-v must be 0 to 5, got -1");
+        assertThat(cluster.err()).contains("-v must be between 0 and 5, got -1");
     }
 
     @Test
     void aFailureThatNobodyForesawDoesNotEndTheShell() throws Exception {
         cluster.master.masters.addFirst("no address");
         assertThat(cluster.shell("cluster.raft.remove -id=10.0.0.9:9333", "lock", "collection.list")).isFalse();
-        assertThat(cluster.err()).contains("error: cluster.raft.remove: internal error, ", "no address");
+        assertThat(cluster.err()).contains("error: cluster.raft.remove: internal error: ", "no address");
         assertThat(cluster.out()).contains("Total 2 collections.");
-        Await.until("the lock is given back", Duration.ofSeconds(60), () -> cluster.master.releases.get() == 1);
+        Await.until("the lock is released", Duration.ofSeconds(60), () -> cluster.master.releases.get() == 1);
     }
 
     @Test
     void theShellsOwnWordsHaveHelpAndAreSuggested() throws Exception {
         assertThat(cluster.shell("help help", "help exit")).isTrue();
         assertThat(cluster.out().lines()).containsExactly(
-                "help: this list, or what one command does: help volume.list; also ?", "exit: leave; also quit");
+                "help: list commands, or describe one, e.g. help volume.list; alias: ?", "exit: exit the shell; alias: quit");
         assertThat(cluster.shell("hlep")).isFalse();
         assertThat(cluster.err()).contains("did you mean help?");
     }

@@ -50,25 +50,24 @@ class ClusterHealthTest {
         cluster.health.says = Optional.of(FINE);
         assertThat(cluster.shell("cluster.check")).isTrue();
         assertThat(cluster.shell("cluster.ps")).isTrue();
-        assertThat(cluster.out()).doesNotContain("down");
+        assertThat(cluster.out()).doesNotContain("down", "offline");
     }
 
     @Test
     void aServerIsForgottenOrTheReasonSaidWhyNot() throws Exception {
         assertThat(cluster.shell("cluster.forget")).isFalse();
-        assertThat(cluster.err()).contains("-node is missing");
+        assertThat(cluster.err()).contains("-node is required");
         assertThat(cluster.shell("cluster.forget -node=10.0.0.7:8080")).isFalse();
-        assertThat(cluster.err()).contains("10.0.0.7:8080 answers");
+        assertThat(cluster.err()).contains("10.0.0.7:8080 is responding");
         assertThat(cluster.shell("cluster.forget -node=10.0.0.7:8080 -force")).isTrue();
-        assertThat(cluster.out()).contains("volume server 10.0.0.7:8080 is forgotten, with 7 volumes");
+        assertThat(cluster.out()).contains("removed volume server 10.0.0.7:8080 and its 7 volumes");
     }
 
     @Test
     void aVolumeServerThatIsDownIsNamedAndFailsTheCheck() throws Exception {
         cluster.health.says = Optional.of(FINE.toBuilder().addDown(DOWN).setDownInAll(3).build());
         assertThat(cluster.shell("cluster.check")).isFalse();
-        assertThat(cluster.out()).contains("volume server 10.0.0.7:8080 (data center dc1, rack r2) is down since "
-                + "2023-11-14T22:13:20Z, with 7 volumes: start it again",
+        assertThat(cluster.out()).contains("volume server 10.0.0.7:8080 (data center dc1, rack r2, 7 volumes) has been down since" + " 2023-11-14T22:13:20Z; restart it",
                 "cluster.forget -node=10.0.0.7:8080", "2 more volume servers are down");
         assertThat(cluster.err()).contains("0 of 2 pings failed, 2 other problems");
         assertThat(cluster.shell("cluster.check -o=json")).isFalse();
@@ -78,7 +77,7 @@ class ClusterHealthTest {
         assertThat(json.get("problems")).hasSize(2);
 
         assertThat(cluster.shell("cluster.ps")).isTrue();
-        assertThat(cluster.out()).contains("* volume servers that are down 1\n  * 10.0.0.7:8080 (data center dc1, rack r2) is down since");
+        assertThat(cluster.out()).contains("* offline volume servers 1\n  * 10.0.0.7:8080 (data center dc1, rack r2, 7 volumes) has been down" + " since");
         assertThat(cluster.shell("cluster.ps -o=json")).isTrue();
         assertThat(new JsonMapper().readTree(cluster.out()).get("down").get(0).get("rack").asString()).isEqualTo("r2");
     }
@@ -87,12 +86,12 @@ class ClusterHealthTest {
     void aFilerThatIsAwayIsNamedAndCanBeForgotten() throws Exception {
         RegisteredFiler.Builder filer = RegisteredFiler.newBuilder().setStore(5).setGroup("old").setAddress("10.0.0.8:8888.18888");
         cluster.health.says = Optional.of(FINE.toBuilder().addFilers(KnownNames.newBuilder().setFiler(filer)).build());
-        assertThat(cluster.shell("cluster.check")).as("it may only connect again after a change of the leader").isTrue();
+        assertThat(cluster.shell("cluster.check")).as("it may just be reconnecting after a leader change").isTrue();
         filer.setAwaySinceEpochSeconds(1_700_000_000);
         cluster.health.says = Optional.of(FINE.toBuilder().addFilers(KnownNames.newBuilder().setFiler(filer)).build());
         assertThat(cluster.shell("cluster.check")).isFalse();
         assertThat(cluster.out()).contains(
-                "filer 10.0.0.8:8888 of group old is away since 2023-11-14T22:13:20Z: start it again;",
+                "filer 10.0.0.8:8888 in group old is offline (since 2023-11-14T22:13:20Z); restart it,",
                 "cluster.forget -filer=10.0.0.8:8888.");
         for (String command : List.of("cluster.check", "cluster.ps")) {
             cluster.shell(command + " -o=json");
@@ -101,22 +100,22 @@ class ClusterHealthTest {
             assertThat(away.get("group").asString()).isEqualTo("old");
         }
         assertThat(cluster.shell("cluster.ps")).isTrue();
-        assertThat(cluster.out()).contains("* filers that are away 1\n  * filer 10.0.0.8:8888 of group old is away since");
+        assertThat(cluster.out()).contains("* offline filers 1\n  * filer 10.0.0.8:8888 in group old is offline (since");
         RegisteredFiler.Builder next = RegisteredFiler.newBuilder().setStore(6).setAddress("10.0.0.8:8888.18888");
         cluster.health.says = Optional.of(FINE.toBuilder().addFilers(KnownNames.newBuilder().setFiler(filer))
                 .addFilers(KnownNames.newBuilder().setFiler(next).setServed(true)).build());
         cluster.shell("cluster.check");
-        assertThat(cluster.out()).as("it runs").contains("filer 10.0.0.8:8888 of group old with the names of its former store is away");
+        assertThat(cluster.out()).as("a filer with a new store runs at the same address").contains("filer 10.0.0.8:8888 in group old (previous metadata store) is offline");
         assertThat(cluster.shell("cluster.forget -filer=10.0.0.8:8888 -node=a:1")).isFalse();
-        assertThat(cluster.err()).contains("exclude each other");
+        assertThat(cluster.err()).contains("mutually exclusive");
         assertThat(cluster.shell("cluster.forget -filer=10.0.0.8:8888")).isTrue();
-        assertThat(cluster.out()).isEqualTo("filer 10.0.0.8:8888 is forgotten\n");
+        assertThat(cluster.out()).isEqualTo("removed filer 10.0.0.8:8888\n");
     }
 
     @Test
     void everythingElseThatTheLeaderKnowsIsNamed() throws Exception {
         cluster.health.says = Optional.of(FINE.toBuilder()
-                .setWaitsFor("a person: -peers names masters of another cluster")
+                .setWaitsFor("an operator: -peers lists masters of another cluster")
                 .addMasters(master("10.0.0.1:9333.19333", MasterPulse.PULSE_LEADS, 0))
                 .addMasters(master("10.0.0.2:9333.19333", MasterPulse.PULSE_SILENT, 1200))
                 .addMasters(master("10.0.0.3:9333.19333", MasterPulse.PULSE_LATE, 3))
@@ -127,12 +126,12 @@ class ClusterHealthTest {
                 .build());
         assertThat(cluster.shell("cluster.check")).isFalse();
         assertThat(cluster.out())
-                .contains("master 127.0.0.1:9333 waits for a person: -peers names masters of another cluster\n")
-                .contains("master 10.0.0.2:9333 has not answered the leader for 2.5 s: see that it runs")
-                .contains("master 10.0.0.3:9333 has not answered the leader for 2.5 s: check again")
+                .contains("master 127.0.0.1:9333 is waiting for an operator: -peers lists masters of another" + " cluster\n")
+                .contains("master 10.0.0.2:9333 has not responded to the leader for 2.5 s; check that it is running")
+                .contains("master 10.0.0.3:9333 has not responded to the leader for 2.5 s; check again")
                 .contains("master 10.0.0.4:9333 is 5000 entries behind the leader")
-                .contains("volume server 10.0.0.8:8080 (data center dc1, rack r1) are not written: silent; ")
-                .contains("volume 3 on a has x, on b it has y: it is read, not written;")
+                .contains("volume server 10.0.0.8:8080 (data center dc1, rack r1) is excluded from writes: silent; ")
+                .contains("volume 3 on a has x, on b it has y: the volume is read-only;")
                 .doesNotContain("master 10.0.0.1:9333 ", "master 10.0.0.5:9333 ");
     }
 
@@ -141,13 +140,13 @@ class ClusterHealthTest {
         cluster.health.says = Optional.of(FINE.toBuilder().setRepairInstructions(
                 RepairInstructions.newBuilder().setPausedEpochSeconds(1_700_000_000).setPausedBy("root at a")).build());
         assertThat(cluster.shell("cluster.check")).isFalse();
-        assertThat(cluster.out()).contains("repairs are paused since 2023-11-14T22:13:20Z by root at a, so lost copies are not made again");
+        assertThat(cluster.out()).contains("repairs have been paused since 2023-11-14T22:13:20Z by root at a;" + " missing replicas are not being recreated");
     }
 
     @Test
     void repairsAreListedAndChanged() throws Exception {
         assertThat(cluster.shell("cluster.repairs")).isFalse();
-        assertThat(cluster.err()).contains("it is one of SeaweedFS");
+        assertThat(cluster.err()).contains("the leader is a SeaweedFS master");
         VolumeRepair running = VolumeRepair.newBuilder().setVolumeId(7).setState(RepairState.REPAIR_RUNNING).setText("volume 7 has 1 copy")
                 .setSource("a:1").setTarget("b:1").setBytes(400 << 20).setCopiedBytes(100 << 20).setMillis(10_000).build();
         VolumeRepair postponed = VolumeRepair.newBuilder().setVolumeId(8).setState(RepairState.REPAIR_POSTPONED).setText("volume 8 too")
@@ -156,7 +155,7 @@ class ClusterHealthTest {
                 .addStuck("volume 9 has no room").addRepairs(running).addRepairs(postponed)).build());
         assertThat(cluster.shell("cluster.repairs")).isTrue();
         assertThat(cluster.out()).isEqualTo("""
-                needs you: volume 9 has no room
+                action required: volume 9 has no room
                 running: volume 7 has 1 copy: 100.0 MiB of 400.0 MiB, 25 %, 10.0 MiB/s, 0:30 left
                 postponed until 2023-11-14T22:13:20Z: volume 8 too
                 """);
@@ -170,7 +169,7 @@ class ClusterHealthTest {
         assertThat(cluster.out().lines().map(line -> line.replaceFirst("by: \"[^\"]+\" ", "").strip())).containsExactly("paused: true",
                 "paused: false", "first: 7", "postpone { volume_id: 7 seconds: 7200 }", "bytes_per_second: 0");
         assertThat(cluster.shell("cluster.repairs -pause -first=7")).isFalse();
-        assertThat(cluster.err()).contains("one change at a time");
+        assertThat(cluster.err()).contains("specify only one of");
     }
 
     @Test
@@ -180,8 +179,8 @@ class ClusterHealthTest {
         cluster.health.says = Optional.of(FINE.toBuilder().addMasters(master("127.0.0.9:9334.1", MasterPulse.PULSE_SILENT, 9)).build());
         assertThat(cluster.shell("cluster.check")).isFalse();
         assertThat(cluster.out())
-                .containsOnlyOnce("health at master 127.0.0.9:9334.1: it does not answer (UNAVAILABLE: connection refused); check")
-                .doesNotContain("has not answered");
+                .containsOnlyOnce("health check failed on master 127.0.0.9:9334.1: server unreachable (UNAVAILABLE:" + " connection refused); check")
+                .doesNotContain("has not responded");
     }
 
     @Test
@@ -189,10 +188,10 @@ class ClusterHealthTest {
         cluster.timeout = Duration.ZERO;
         cluster.master.names = Optional.of("");
         cluster.health.says = Optional.of(ClusterHealth.newBuilder().setSelf("127.0.0.1:9333")
-                .setWaitsFor("10.0.0.2:9333 to answer").build());
+                .setWaitsFor("10.0.0.2:9333 to respond").build());
         assertThat(cluster.shell("cluster.check")).isFalse();
-        assertThat(cluster.out()).isEqualTo("master 127.0.0.1:9333 waits for 10.0.0.2:9333 to answer\n");
-        assertThat(cluster.err()).contains("leads or names a leader");
+        assertThat(cluster.out()).isEqualTo("master 127.0.0.1:9333 is waiting for 10.0.0.2:9333 to respond\n");
+        assertThat(cluster.err()).contains("no leader found among masters");
         assertThat(cluster.shell("cluster.check -o=json")).isFalse();
         assertThat(new JsonMapper().readTree(cluster.out()).get("problems")).hasSize(2);
     }
@@ -202,7 +201,7 @@ class ClusterHealthTest {
         cluster.timeout = Duration.ZERO;
         cluster.master.names = Optional.of("127.0.0.9:9334.1");
         assertThat(cluster.shell("collection.list")).isFalse();
-        assertThat(cluster.err()).contains("the last one said: UNAVAILABLE: connection refused; check").hasLineCount(1);
+        assertThat(cluster.err()).contains("(last error: UNAVAILABLE: connection refused); check").hasLineCount(1);
     }
 
     private static MasterHealth master(String address, MasterPulse pulse, long behind) {

@@ -31,6 +31,6 @@ final class FakeHealth extends MastersImplBase {
     @Override
     public void forgetServer(ForgetServerRequest request, StreamObserver<ForgetServerResponse> answer) {
         if (request.getForce() || request.getIsFiler()) FakeMaster.end(answer, ForgetServerResponse.newBuilder().setVolumes(7).build());
-        else answer.onError(Status.FAILED_PRECONDITION.withDescription(request.getServer() + " answers").asRuntimeException());
+        else answer.onError(Status.FAILED_PRECONDITION.withDescription(request.getServer() + " is responding").asRuntimeException());
     }
 }

@@ -183,7 +183,7 @@ final class FakeMaster extends SeaweedGrpc.SeaweedImplBase {
         if (masters.removeIf(id -> ServerAddress.parse(id).isSameServer(gone))) {
             end(answer, RaftRemoveServerResponse.getDefaultInstance());
         } else {
-            answer.onError(Status.FAILED_PRECONDITION.withDescription(request.getId() + " is no member").asRuntimeException());
+            answer.onError(Status.FAILED_PRECONDITION.withDescription(request.getId() + " is not a member").asRuntimeException());
         }
     }
 

@@ -39,11 +39,11 @@ class RaftCommandsTest {
         assertThat(cluster.out()).contains("3 servers", "  * 10.0.0.3:9333 ");
 
         assertThat(cluster.shell("cluster.raft.add")).isFalse();
-        assertThat(cluster.err()).contains("-id is missing");
+        assertThat(cluster.err()).contains("-id is required");
         assertThat(cluster.shell("cluster.raft.add -id=:x")).isFalse();
-        assertThat(cluster.err()).contains("-id must be a master's host and port", ":x");
+        assertThat(cluster.err()).contains("-id must be a master's host:port", ":x");
         assertThat(cluster.shell("cluster.raft.add -id=10.0.0.4:9333 -voter=false")).isFalse();
-        assertThat(cluster.err()).contains("every master votes");
+        assertThat(cluster.err()).contains("every master becomes a voter");
         assertThat(cluster.master.masters).hasSize(3);
     }
 
@@ -60,14 +60,14 @@ class RaftCommandsTest {
         assertThat(cluster.master.transfers).hasValue(0);
 
         assertThat(cluster.shell("cluster.raft.remove -id=10.0.0.9:9333")).isFalse();
-        assertThat(cluster.err()).contains("10.0.0.9:9333 is no member");
+        assertThat(cluster.err()).contains("10.0.0.9:9333 is not a member");
     }
 
     @Test
     void leadershipGoesToTheOneThatIsNamedOrToAny() throws Exception {
         assertThat(cluster.shell("cluster.raft.transferLeader -id=" + SECOND)).isTrue();
-        assertThat(cluster.out()).endsWith("leadership went from " + FIRST + " to " + SECOND + "\n");
+        assertThat(cluster.out()).endsWith("leadership transferred from " + FIRST + " to " + SECOND + "\n");
         assertThat(cluster.shell("cluster.raft.transferLeader")).isTrue();
-        assertThat(cluster.out()).endsWith("leadership went from " + SECOND + " to " + FIRST + "\n");
+        assertThat(cluster.out()).endsWith("leadership transferred from " + SECOND + " to " + FIRST + "\n");
     }
 }

@@ -45,8 +45,8 @@ class ShellTest {
     void helpNeedsNoMasterAndListsEveryCommand() throws Exception {
         assertThat(cluster.shell("help", "? volume.list", "help nonsense")).isFalse();
         assertThat(cluster.out())
-                .contains("  lock                          \t# take the admin lock", "  cluster.check  ", "  volume.vacuum  ")
-                .contains("volume.list: list all volumes", "More: volume.list -h");
+                .contains("  lock                          \t# acquire the exclusive admin lock", "  cluster.check  ", "  volume.vacuum  ")
+                .contains("volume.list: list all volumes", "For options, run: volume.list -h");
         assertThat(cluster.err()).contains("unknown command: nonsense");
     }
 
@@ -59,7 +59,7 @@ class ShellTest {
         assertThat(cluster.shell("volume.list -nonsense")).isFalse();
         assertThat(cluster.err()).contains("flag provided but not defined: -nonsense", "Usage of volume.list:");
         assertThat(cluster.shell("volume.list 'open")).isFalse();
-        assertThat(cluster.err()).contains("the quote ' is not closed");
+        assertThat(cluster.err()).contains("unterminated ' quote");
         assertThat(cluster.shell("volume.list -h", "", " ; ", "exit", "nonsense")).isTrue();
         assertThat(cluster.err()).contains("Usage of volume.list:", "-collectionPattern").doesNotContain("nonsense", "-options");
     }
@@ -87,19 +87,19 @@ class ShellTest {
     void whatChangesTheClusterNeedsTheLock() throws Exception {
         assertThat(cluster.shell("volume.delete -node=127.0.0.1:8080 -volumeId=3")).isFalse();
         assertThat(cluster.err()).isEqualTo(
-                "error: volume.delete: changing the cluster needs the lock, which is not held: run lock first\n");
+                "error: volume.delete: changing the cluster requires the admin lock; run lock first\n");
         assertThat(cluster.master.volumes).hasSize(2);
 
         assertThat(cluster.shell("lock; volume.delete -node=127.0.0.1:8080 -volumeId=3; unlock; unlock")).isTrue();
-        assertThat(cluster.out()).startsWith("volume 3 is deleted from 127.0.0.1:8080");
+        assertThat(cluster.out()).startsWith("deleted volume 3 from 127.0.0.1:8080");
         assertThat(cluster.master.volumes).hasSize(1);
-        Await.until("the lock is given back", Await.LONGEST, () -> cluster.master.releases.get() == 1);
+        Await.until("the lock is released", Await.LONGEST, () -> cluster.master.releases.get() == 1);
     }
 
     @Test
     void theLockIsGivenBackAtTheEnd() throws Exception {
         assertThat(cluster.shell("lock")).isTrue();
-        Await.until("the lock is given back", Await.LONGEST, () -> cluster.master.releases.get() == 1);
+        Await.until("the lock is released", Await.LONGEST, () -> cluster.master.releases.get() == 1);
     }
 
     @Test
@@ -107,7 +107,7 @@ class ShellTest {
         cluster.master.otherHolder = "10.0.0.1";
         cluster.master.refusals.set(2);
         assertThat(cluster.shell("lock")).isTrue();
-        assertThat(cluster.err()).isEqualTo("the lock is held by 10.0.0.1 (volume.balance); waiting\nthe lock is acquired\n");
+        assertThat(cluster.err()).isEqualTo("waiting for the lock, currently held by 10.0.0.1 (volume.balance)\nlock acquired\n");
     }
 
     @Test
@@ -150,14 +150,14 @@ class ShellTest {
         assertThat(cluster.shell("volume.list -readonly -writable")).isFalse();
         assertThat(cluster.shell("volume.list -o=xml")).isFalse();
         assertThat(cluster.shell("volume.list more")).isFalse();
-        assertThat(cluster.err()).contains("exclude each other", "-o must be text or json", "takes flags only");
+        assertThat(cluster.err()).contains("mutually exclusive", "-o must be text or json", "takes only flags");
     }
 
     @Test
     void aVolumeIdInTwoCollectionsIsWarnedOf() throws Exception {
         cluster.master.volumes.add(FakeMaster.volume(7, "docs").build());
         assertThat(cluster.shell("volume.list -v=0")).isTrue();
-        assertThat(cluster.err()).isEqualTo("warning: volume id 7 is in use in 2 collections: \"docs\", \"pics\"\n");
+        assertThat(cluster.err()).isEqualTo("warning: volume id 7 is used by 2 collections: \"docs\", \"pics\"\n");
     }
 
     @Test
@@ -168,11 +168,11 @@ class ShellTest {
             assertThat(mark.getCanDelete()).isTrue();
         });
         assertThat(cluster.shell("lock", "volume.mark -collection=pics -writable")).isTrue();
-        assertThat(cluster.out()).contains("volume 7 on 127.0.0.1:8080.", " is writable now");
+        assertThat(cluster.out()).contains("volume 7 on 127.0.0.1:8080.", " is now writable");
 
         cluster.volumeServer.forgetsMarks = true;
         assertThat(cluster.shell("lock", "volume.mark -collection=_default -writable")).isFalse();
-        assertThat(cluster.err()).contains("1 of 1 copies are not marked: volume 3", "still read-only");
+        assertThat(cluster.err()).contains("failed to mark 1 of 1 replicas: volume 3", "still read-only");
     }
 
     @Test
@@ -182,13 +182,13 @@ class ShellTest {
                 "volume.mark -node=127.0.0.1:8080 -volumeId=9 -writable", "volume.mark -collection=no -readonly",
                 "volume.mark -node=127.0.0.1:8080 -volumeId=3 -collection=pics -readonly")).isFalse();
         assertThat(cluster.err().lines()).containsExactly(
-                "error: volume.mark: give exactly one of -writable, -readonly and -readonlyCanDelete",
-                "error: volume.mark: give exactly one of -writable, -readonly and -readonlyCanDelete",
-                "error: volume.mark: -volumeId is missing",
-                "error: volume.mark: the cluster has no volume server 10.1.1.1:8080; it has 127.0.0.1:8080",
-                "error: volume.mark: volume 9 is not on 127.0.0.1:8080, nor on any other server",
-                "error: volume.mark: there is no volume in collection no",
-                "error: volume.mark: give -node and -volumeId, or -collection");
+                "error: volume.mark: specify exactly one of -writable, -readonly and -readonlyCanDelete",
+                "error: volume.mark: specify exactly one of -writable, -readonly and -readonlyCanDelete",
+                "error: volume.mark: -volumeId is required",
+                "error: volume.mark: volume server 10.1.1.1:8080 not found; known servers: 127.0.0.1:8080",
+                "error: volume.mark: volume 9 is not on 127.0.0.1:8080 or any other server",
+                "error: volume.mark: collection no has no volumes",
+                "error: volume.mark: specify either -node and -volumeId, or -collection");
         assertThat(cluster.volumeServer.marks).isEmpty();
     }
 
@@ -200,7 +200,7 @@ class ShellTest {
         assertThat(cluster.master.messages).contains("");
 
         assertThat(cluster.shell("lock", "volume.vacuum -volumeId=3,99", "volume.vacuum -garbageThreshold=2")).isFalse();
-        assertThat(cluster.err()).contains("there is no volume 99", "-garbageThreshold must be 0 to 1");
+        assertThat(cluster.err()).contains("volume 99 not found", "-garbageThreshold must be between 0 and 1");
         assertThat(cluster.master.vacuums).hasSize(3);
     }
 
@@ -226,8 +226,8 @@ class ShellTest {
         cluster.err();
         assertThat(cluster.shell("volume.scrub", "lock", "volume.scrub -mode=all", "volume.scrub -volumeId=3,99", "volume.scrub -node=x:1",
                 "volume.scrub -maxParallelization=0")).isFalse();
-        assertThat(cluster.err()).contains("needs the lock", "-mode must be index, local or full", "there is no volume 99;",
-                "no volume server x:1", "-maxParallelization must be 1 to");
+        assertThat(cluster.err()).contains("requires the admin lock", "-mode must be index, local or full", "volume 99 not found;",
+                "volume server x:1 not found", "-maxParallelization must be between 1 and");
         assertThat(cluster.volumeServer.scrubs).hasSize(3);
     }
 
@@ -249,14 +249,14 @@ class ShellTest {
     @Test
     void aCollectionIsDeletedOnlyWhenToldToApply() throws Exception {
         assertThat(cluster.shell("lock", "collection.delete -collection=pics")).isTrue();
-        assertThat(cluster.out()).contains("1 copies of volumes would be deleted", "-apply");
+        assertThat(cluster.out()).contains("would delete 1 volume replicas", "-apply");
         assertThat(cluster.master.volumes).hasSize(2);
         assertThat(cluster.shell("lock", "collection.delete -collection=pics -apply")).isTrue();
         assertThat(cluster.out()).isEqualTo("collection pics is deleted\n");
         assertThat(cluster.shell("lock", "collection.delete -collection=_default_ -force")).isTrue();
         assertThat(cluster.master.volumes).isEmpty();
         assertThat(cluster.shell("lock", "collection.delete -collection=pics -apply", "collection.delete -apply")).isFalse();
-        assertThat(cluster.err()).contains("there is no collection pics", "-collection is missing");
+        assertThat(cluster.err()).contains("collection pics not found", "-collection is required");
     }
 
     @Test
@@ -280,7 +280,7 @@ class ShellTest {
         cluster.master.maxVolumes = 0;
         assertThat(cluster.shell("cluster.check -o=json")).isFalse();
         JsonNode json = new JsonMapper().readTree(cluster.out());
-        assertThat(json.get("problems").get(0).asString()).contains("their maximum is 0");
+        assertThat(json.get("problems").get(0).asString()).contains("the maximum is 0");
         assertThat(json.get("pings")).hasSize(2);
         assertThat(json.get("pings").get(1).get("error").asString()).contains("no route to");
         assertThat(cluster.err()).contains("1 of 2 pings failed, 1 other problem");
@@ -300,6 +300,6 @@ class ShellTest {
         cluster.master.address = gone.master.address;
         cluster.timeout = Duration.ofSeconds(1);
         assertThat(cluster.shell("volume.list")).isFalse();
-        assertThat(cluster.err()).contains("no master of [127.0.0.1:9333.", "leads or names a leader", "check that the masters run");
+        assertThat(cluster.err()).contains("among masters [127.0.0.1:9333.", "no leader found", "check that the masters are running");
     }
 }

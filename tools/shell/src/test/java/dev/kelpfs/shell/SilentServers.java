@@ -117,7 +117,7 @@ final class SilentServers implements Ticker {
         @Override
         public void start(Listener<A> listener, Metadata headers) {
             nanos.addAndGet(deadline == null ? ENDLESS.toNanos() : Math.max(0, deadline.timeRemaining(TimeUnit.NANOSECONDS)));
-            listener.onClose(Status.DEADLINE_EXCEEDED.withDescription("no answer"), new Metadata());
+            listener.onClose(Status.DEADLINE_EXCEEDED.withDescription("no response"), new Metadata());
         }
 
         @Override

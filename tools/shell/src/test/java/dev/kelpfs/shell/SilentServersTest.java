@@ -140,7 +140,7 @@ class SilentServersTest {
 
     private void check(String line, SilentServers servers, String silentServer, Ended ended) {
         // The list of servers is complete, with the state of each.
-        boolean isList = line.startsWith("cluster.ps") && ended.out().contains("no answer came in time");
+        boolean isList = line.startsWith("cluster.ps") && ended.out().contains("request timed out");
         softly.assertThat(ended.isGood()).as("%s: %s", line, ended).isEqualTo(isList);
         softly.assertThat(ended.err() + ended.out()).as(line).contains(silentServer);
         softly.assertThat(Duration.ofNanos(servers.nanos())).as("%s: %s", line, ended).isLessThanOrEqualTo(LIMIT);

@@ -43,8 +43,7 @@ public final class InflatedContent implements ContentSource {
             for (int got = plain.read(piece); got >= 0; got = plain.read(piece)) {
                 bytes += got;
                 if (bytes > Gzip.MAX_PLAIN_BYTES) {
-                    throw new HttpException(500, "the file inflates to more than " + Gzip.MAX_PLAIN_BYTES
-                            + " bytes; ask with Accept-Encoding: gzip for the data as it is stored");
+                    throw new HttpException(500, "the file inflates to more than " + Gzip.MAX_PLAIN_BYTES + " bytes; send Accept-Encoding: gzip to get the data as stored");
                 }
                 // Lets other virtual threads run.
                 Thread.yield();
@@ -77,7 +76,7 @@ public final class InflatedContent implements ContentSource {
             long left = count;
             while (left > 0) {
                 int got = plain.read(piece, 0, (int) Math.min(piece.length, left));
-                if (got < 0) throw new EOFException("the inflated data ends " + left + " bytes early");
+                if (got < 0) throw new EOFException("inflated data is truncated: " + left + " bytes missing");
                 sink.write(ByteBuffer.wrap(piece, 0, got));
                 left -= got;
             }

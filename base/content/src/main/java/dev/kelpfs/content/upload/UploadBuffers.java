@@ -63,7 +63,7 @@ public final class UploadBuffers implements AutoCloseable {
     public void reserve(long bytesAhead) throws InterruptedException, BusyException {
         long share = (bytesAhead + UNIT_BYTES - 1) / UNIT_BYTES * UNIT_BYTES;
         if (!memory.acquire(client, share, maxWait)) {
-            throw new BusyException("the memory for uploads is exhausted; try again in a moment");
+            throw new BusyException("upload memory is exhausted; try again shortly");
         }
         if (shares.isEmpty()) sharedSinceNanos = ticker.nanos();
         shares.add(share);
@@ -101,9 +101,7 @@ public final class UploadBuffers implements AutoCloseable {
     }
 
     private BusyException tooSlow() {
-        return new BusyException("others wait for the memory that this upload takes, and " + receivedBytes + " of " + sharedBytes
-                + " bytes have come in " + ticker.since(sharedSinceNanos).toSeconds()
-                + " s; nothing was stored; send it again, in smaller pieces if the line is slow");
+        return new BusyException("upload too slow while other uploads are waiting for memory: received " + receivedBytes + " of " + sharedBytes + " bytes in " + ticker.since(sharedSinceNanos).toSeconds() + " s; nothing was stored; retry, in smaller pieces if the connection is slow");
     }
 
     /** The error for a file above the limit. */

@@ -38,8 +38,7 @@ public sealed interface UploadFormat {
         boolean post = HttpMethod.POST.equals(request.method());
         if (contentType == null || contentType.isEmpty()) {
             if (!post) return new Raw();
-            throw new HttpException(400, "a POST needs a Content-Type: multipart/form-data with a boundary, or that of the raw"
-                    + " file in its body; a PUT may go without");
+            throw new HttpException(400, "POST requires a Content-Type: either multipart/form-data with a boundary, or the type of the" + " raw file in the body; PUT may omit it");
         }
         if (isBare(contentType)) return new Raw();
         if (Boundary.isForm(contentType) && (post || contentType.regionMatches(true, 0, FORM, 0, FORM.length()))) {

@@ -93,7 +93,7 @@ public final class UploadParser {
     }
 
     private static HttpException noPart() {
-        return new HttpException(400, "the multipart body has no part; expected one with the file");
+        return new HttpException(400, "the multipart body has no parts; expected a part containing the file");
     }
 
     private static List<ByteBuffer> buffers(ByteBuf data) {

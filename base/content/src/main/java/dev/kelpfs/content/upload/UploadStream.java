@@ -25,7 +25,7 @@ public record UploadStream(UploadHead head, BodyReader data) {
             case UploadFormat.Multipart(var boundary) -> {
                 MultipartReader parts = new MultipartReader(request.body(), boundary, UploadParser.LIMITS);
                 PartHeaders file = nextNamed(parts).orElseThrow(() -> new HttpException(
-                        400, "no part of the form has a file name; expected one with the file; nothing was stored"));
+                        400, "no form part has a file name; expected a part containing the file;" + " nothing was stored"));
                 yield new UploadStream(UploadHead.ofPart(request, file, file.fileName().orElse(""), rule), parts);
             }
         };

@@ -70,8 +70,7 @@ public final class UserMetadata {
     public static byte[] encodeAll(Map<String, String> metadata) {
         byte[] encoded = encode(metadata);
         if (encoded.length > 0 || metadata.isEmpty()) return encoded;
-        throw new HttpException(400, "the Seaweed- headers take " + MAX_BYTES
-                + " bytes or more as JSON, where <, > and & take six each; nothing was stored; send fewer or shorter ones");
+        throw new HttpException(400, "the Seaweed- headers encode to " + MAX_BYTES + " bytes of JSON or more (<, > and & take six bytes each); nothing was stored;" + " send fewer or shorter headers");
     }
 
     /** The JSON to store, with sorted names; empty if there is none or it is too long. */

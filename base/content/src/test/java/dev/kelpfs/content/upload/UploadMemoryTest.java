@@ -32,9 +32,9 @@ class UploadMemoryTest {
         List<String> order = new CopyOnWriteArrayList<>();
         try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<?> first = clients.submit(() -> asks(greedy, "greedy", order));
-            Await.until("one waits", Await.LONGEST, () -> memory.waiting() == 1);
+            Await.until("one client is waiting", Await.LONGEST, () -> memory.waiting() == 1);
             Future<?> second = clients.submit(() -> asks(modest, "modest", order));
-            Await.until("two wait", Await.LONGEST, () -> memory.waiting() == 2);
+            Await.until("two clients are waiting", Await.LONGEST, () -> memory.waiting() == 2);
             memory.release(greedy, 400);
             second.get(60, TimeUnit.SECONDS);
             assertThat(order).containsExactly("modest");
@@ -69,7 +69,7 @@ class UploadMemoryTest {
         assertThat(memory.acquire(modest, 1, Duration.ZERO)).isFalse();
         assertThat(memory.mustRelease(1000, 1, 0)).isTrue();
         nanos.set(TimeUnit.SECONDS.toNanos(200));
-        assertThat(memory.mustRelease(1000, 1, 0)).as("nobody came back").isFalse();
+        assertThat(memory.mustRelease(1000, 1, 0)).as("no client retried").isFalse();
     }
 
     @ParameterizedTest

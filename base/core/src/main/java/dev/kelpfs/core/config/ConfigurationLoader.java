@@ -52,7 +52,7 @@ public final class ConfigurationLoader {
                     files.put(name, found.file());
                 });
             } catch (ConfigurationException broken) {
-                warnings.add(broken.getMessage() + "; the file is skipped");
+                warnings.add(broken.getMessage() + "; skipping the file");
             }
         }
         return new Configuration(byKey, environment, warnings, files);
@@ -75,8 +75,7 @@ public final class ConfigurationLoader {
                 merge(found.get(), byKey, warnings);
                 files.put(name, found.get().file());
             } else if (before.file(name).isPresent()) {
-                throw new ConfigurationException(name + ".toml is gone from " + place.directories()
-                        + "; restart the process if it shall do without");
+                throw new ConfigurationException(name + ".toml no longer exists in " + place.directories() + "; restart the process to run without it");
             }
         }
         return new Configuration(byKey, environment, warnings, files);
@@ -106,7 +105,7 @@ public final class ConfigurationLoader {
             if (errors.size() == MAX_ERRORS_SHOWN) break;
             errors.add(error.position() + ": " + error.getMessage());
         }
-        throw new ConfigurationException(file + " is no valid TOML (" + String.join("; ", errors) + ")");
+        throw new ConfigurationException(file + " is not valid TOML (" + String.join("; ", errors) + ")");
     }
 
     private void merge(Found found, Map<String, Setting> byKey, List<String> warnings) {

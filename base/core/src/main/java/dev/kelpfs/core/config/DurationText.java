@@ -51,7 +51,7 @@ public final class DurationText {
             long whole = nanos.longValueExact();
             return Duration.ofNanos(text.startsWith("-") ? -whole : whole);
         } catch (ArithmeticException tooLong) {
-            throw new IllegalArgumentException("the duration \"" + text + "\" is longer than 292 years", tooLong);
+            throw new IllegalArgumentException("duration \"" + text + "\" exceeds 292 years", tooLong);
         }
     }
 
@@ -101,6 +101,6 @@ public final class DurationText {
     }
 
     private static IllegalArgumentException bad(String text) {
-        return new IllegalArgumentException("a duration looks like 300ms, 10s or 1h30m, got \"" + text + "\"");
+        return new IllegalArgumentException("invalid duration \"" + text + "\"; expected a value such as 300ms, 10s or 1h30m");
     }
 }

@@ -48,7 +48,7 @@ public final class ManifestReader {
         } catch (JacksonIOException unreadable) {
             throw unreadable.getCause();
         } catch (JacksonException noJson) {
-            throw new MalformedManifestException("the manifest is no JSON: " + noJson.getOriginalMessage());
+            throw new MalformedManifestException("the manifest is not valid JSON: " + noJson.getOriginalMessage());
         }
     }
 
@@ -81,7 +81,7 @@ public final class ManifestReader {
     }
 
     private static ChunkManifest manifest(JsonParser parser, LongConsumer memory) throws IOException {
-        if (parser.nextToken() != JsonToken.START_OBJECT) throw new MalformedManifestException("the manifest is no JSON object");
+        if (parser.nextToken() != JsonToken.START_OBJECT) throw new MalformedManifestException("the manifest is not a JSON object");
         String name = "";
         String mime = "";
         long sizeBytes = 0;
@@ -97,19 +97,19 @@ public final class ManifestReader {
                 default -> parser.skipChildren();
             }
         }
-        if (parser.nextToken() != null) throw new MalformedManifestException("something follows the manifest");
+        if (parser.nextToken() != null) throw new MalformedManifestException("trailing data after the manifest");
         ChunkManifest manifest = new ChunkManifest(name, mime, sizeBytes, chunks);
         try {
             manifest.bytes();
         } catch (ArithmeticException tooLong) {
-            throw new MalformedManifestException("the chunks of the manifest have more bytes than can be counted");
+            throw new MalformedManifestException("the total size of the manifest's chunks overflows");
         }
         return manifest;
     }
 
     private static List<Chunk> chunks(JsonParser parser, JsonToken value, LongConsumer memory) throws IOException {
         if (value == JsonToken.VALUE_NULL) return List.of();
-        if (value != JsonToken.START_ARRAY) throw new MalformedManifestException("the chunks of the manifest are no list");
+        if (value != JsonToken.START_ARRAY) throw new MalformedManifestException("manifest field chunks is not an array");
         List<Chunk> chunks = new ArrayList<>();
         while (parser.nextToken() == JsonToken.START_OBJECT) {
             if (chunks.size() == MAX_CHUNKS) throw new ManifestTooLargeException(MAX_CHUNKS + " chunks");
@@ -117,7 +117,7 @@ public final class ManifestReader {
             memory.accept(CHUNK_BYTES + chunk.fileId().length());
             chunks.add(chunk);
         }
-        if (parser.currentToken() != JsonToken.END_ARRAY) throw new MalformedManifestException("a chunk is no JSON object");
+        if (parser.currentToken() != JsonToken.END_ARRAY) throw new MalformedManifestException("a manifest chunk is not a JSON object");
         return chunks;
     }
 
@@ -141,7 +141,7 @@ public final class ManifestReader {
     private static String text(JsonParser parser, JsonToken value) throws MalformedManifestException {
         if (value == JsonToken.VALUE_NULL) return "";
         if (value == JsonToken.VALUE_STRING) return parser.getString();
-        throw new MalformedManifestException("member " + parser.currentName() + " of the manifest is no text");
+        throw new MalformedManifestException("manifest field " + parser.currentName() + " is not a string");
     }
 
     private static long number(JsonParser parser, JsonToken value) throws MalformedManifestException {
@@ -150,6 +150,6 @@ public final class ManifestReader {
             long number = parser.getLongValue();
             if (number >= 0) return number;
         }
-        throw new MalformedManifestException("member " + parser.currentName() + " of the manifest is no length or offset");
+        throw new MalformedManifestException("manifest field " + parser.currentName() + " is not a valid length or offset");
     }
 }

@@ -7,7 +7,6 @@ public final class ManifestTooLargeException extends IOException {
     private static final long serialVersionUID = 1L;
 
     ManifestTooLargeException(String limit) {
-        super("the chunk manifest has more than " + limit
-                + "; it has to be parted into several, and those listed in a manifest of their own");
+        super("the chunk manifest has more than " + limit + "; split it into several manifests and list those in a parent manifest");
     }
 }

@@ -40,6 +40,6 @@ record ConfiguredFile(String setting, String origin, Path path) {
 
     @Override
     public String toString() {
-        return "the file " + path + " of " + setting + " (set by " + origin + ")";
+        return "the " + setting + " file " + path + " (set by " + origin + ")";
     }
 }

@@ -24,7 +24,7 @@ final class NoTls extends SSLContextSpi {
     }
 
     private static IllegalStateException refusal() {
-        return new IllegalStateException("this client speaks plain HTTP only; TLS is switched on in security.toml");
+        return new IllegalStateException("this client supports plain HTTP only; enable TLS in security.toml");
     }
 
     @Override

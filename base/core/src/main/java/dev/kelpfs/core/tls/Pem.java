@@ -41,7 +41,7 @@ final class Pem {
             if (!blocks.group(1).endsWith("CERTIFICATE")) continue;
             found.add((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(bytes(blocks.group(2)))));
         }
-        if (found.isEmpty()) throw new GeneralSecurityException("it holds no certificate in PEM form");
+        if (found.isEmpty()) throw new GeneralSecurityException("no PEM certificate found");
         return List.copyOf(found);
     }
 
@@ -57,20 +57,20 @@ final class Pem {
             String label = blocks.group(1);
             if (!label.endsWith(KEY)) continue;
             if (label.startsWith("ENCRYPTED") || blocks.group(2).contains("Proc-Type:")) {
-                throw new GeneralSecurityException("its key is encrypted; store it without a password, readable for the server only");
+                throw new GeneralSecurityException("the key is encrypted; store it without a password, readable only by the server");
             }
             byte[] encoded = bytes(blocks.group(2));
             byte[] general = label.equals(KEY) ? encoded : general(encoded, publicKey);
             return KeyFactory.getInstance(publicKey.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(general));
         }
-        throw new GeneralSecurityException("it holds no private key in PEM form");
+        throw new GeneralSecurityException("no PEM private key found");
     }
 
     private static byte[] bytes(String base64) throws GeneralSecurityException {
         try {
             return Base64.getMimeDecoder().decode(base64.strip());
         } catch (IllegalArgumentException damaged) {
-            throw new GeneralSecurityException("it is damaged: " + damaged.getMessage(), damaged);
+            throw new GeneralSecurityException("corrupt PEM data: " + damaged.getMessage(), damaged);
         }
     }
 

@@ -50,7 +50,7 @@ final class ReloadableAuthorities extends X509ExtendedTrustManager {
             try {
                 store.load(null, null);
             } catch (IOException impossible) {
-                throw new IllegalStateException("an empty store needs no reading", impossible);
+                throw new IllegalStateException("cannot initialize an empty key store", impossible);
             }
             for (int i = 0; i < certificates.size(); i++) store.setCertificateEntry("ca" + i, certificates.get(i));
         }
@@ -59,7 +59,7 @@ final class ReloadableAuthorities extends X509ExtendedTrustManager {
         for (TrustManager made : factory.getTrustManagers()) {
             if (made instanceof X509ExtendedTrustManager manager) return manager;
         }
-        throw new GeneralSecurityException("this Java runtime cannot judge X.509 certificates");
+        throw new GeneralSecurityException("this Java runtime has no X.509 trust manager");
     }
 
     private void checkClient(X509Certificate[] chain, String keyType) throws CertificateException {
@@ -68,8 +68,8 @@ final class ReloadableAuthorities extends X509ExtendedTrustManager {
         String name = AllowedCommonNames.commonName(chain[0]).orElse("none");
         // The logger is created only here, because client programs may have no logging at all.
         LoggerFactory.getLogger(ReloadableAuthorities.class).warn(
-                "a client is refused: its common name is {}, which allowed_commonNames and allowed_wildcard_domain do not admit", name);
-        throw new CertificateException("the common name " + name + " is not among those that are allowed");
+                "client rejected: common name {} is not allowed by allowed_commonNames or" + " allowed_wildcard_domain", name);
+        throw new CertificateException("common name " + name + " is not allowed");
     }
 
     @Override
@@ -89,7 +89,7 @@ final class ReloadableAuthorities extends X509ExtendedTrustManager {
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String keyType) throws CertificateException {
-        if (hosts == Hosts.CHECKED) throw new CertificateException("the name of the called host is not known");
+        if (hosts == Hosts.CHECKED) throw new CertificateException("cannot verify the server certificate: the target host name is unknown");
         authorities.checkServerTrusted(chain, keyType);
     }
 

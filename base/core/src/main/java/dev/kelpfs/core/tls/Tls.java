@@ -96,7 +96,7 @@ public final class Tls {
             context.getClientSessionContext().setSessionTimeout(SESSION_SECONDS);
             return context;
         } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("this Java runtime has no TLS", missing);
+            throw new IllegalStateException("this Java runtime does not support TLS", missing);
         }
     }
 
@@ -121,9 +121,9 @@ public final class Tls {
             identity = new CertificateAndKey(chain, Pem.privateKey(text, chain.get(0).getPublicKey()));
             fits = identity.matches();
         } catch (GeneralSecurityException unusable) {
-            throw key.invalid("holds no key for " + certificate + ": " + unusable.getMessage(), unusable);
+            throw key.invalid("contains no usable key for " + certificate + ": " + unusable.getMessage(), unusable);
         }
-        if (!fits) throw key.invalid("does not fit " + certificate + "; they must be made together", null);
+        if (!fits) throw key.invalid("does not match " + certificate + "; the key and certificate must be generated as a pair", null);
         return Optional.of(identity);
     }
 
@@ -133,7 +133,7 @@ public final class Tls {
         try {
             return ReloadableAuthorities.authorities(certificates);
         } catch (GeneralSecurityException unusable) {
-            throw new ConfigurationException("certificates of authorities cannot be used: " + unusable.getMessage(), unusable);
+            throw new ConfigurationException("cannot use the CA certificates: " + unusable.getMessage(), unusable);
         }
     }
 

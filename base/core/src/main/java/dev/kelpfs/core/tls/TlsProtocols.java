@@ -35,12 +35,10 @@ record TlsProtocols(List<String> protocols, List<String> cipherSuites) {
         int least = version(configuration, "tls.min_version", OLDEST);
         int most = version(configuration, "tls.max_version", NEWEST);
         if (most < OLDEST) {
-            throw new ConfigurationException("tls.max_version is " + VERSIONS.get(most) + ", set by "
-                    + configuration.origin("tls.max_version") + ", but this server speaks nothing older than " + VERSIONS.get(OLDEST));
+            throw new ConfigurationException("tls.max_version is " + VERSIONS.get(most) + " (set by " + configuration.origin("tls.max_version") + "), but this server requires at least " + VERSIONS.get(OLDEST));
         }
         if (least > most) {
-            throw new ConfigurationException("tls.min_version " + VERSIONS.get(least) + " is above tls.max_version "
-                    + VERSIONS.get(most) + ", so that no version is left");
+            throw new ConfigurationException("tls.min_version " + VERSIONS.get(least) + " is higher than tls.max_version " + VERSIONS.get(most) + ", which leaves no usable version");
         }
         List<String> protocols = new ArrayList<>();
         for (int i = Math.max(least, OLDEST); i <= most; i++) protocols.add(VERSIONS.get(i).replace("TLS ", "TLSv"));
@@ -62,9 +60,7 @@ record TlsProtocols(List<String> protocols, List<String> cipherSuites) {
         Set<String> supportedSuites = new LinkedHashSet<>(Arrays.asList(supported()));
         for (String suite : configured) {
             if (supportedSuites.contains(suite)) continue;
-            throw new ConfigurationException("tls.cipher_suites, set by " + configuration.origin("tls.cipher_suites")
-                    + ", names " + suite + ", which this Java does not know; expected names such as"
-                    + " TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256");
+            throw new ConfigurationException("tls.cipher_suites (set by " + configuration.origin("tls.cipher_suites") + ") contains " + suite + ", which this Java runtime does not support; expected names such as" + " TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256");
         }
         Set<String> suites = new LinkedHashSet<>(configured);
         // As in SeaweedFS, the list applies to older versions only and does not remove the suites of TLS 1.3.
@@ -81,7 +77,7 @@ record TlsProtocols(List<String> protocols, List<String> cipherSuites) {
         try {
             return SSLContext.getDefault().getSupportedSSLParameters().getCipherSuites();
         } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("this Java runtime has no TLS", missing);
+            throw new IllegalStateException("this Java runtime does not support TLS", missing);
         }
     }
 }

@@ -146,8 +146,7 @@ public final class TlsSettings {
         requireBoth(origin, section + ".cert", section + ".key");
         if (origin.certificate().isPresent()) return Optional.of(remembered(Tls.server(origin, files, versions, AllowedCommonNames.ALL)));
         if (origin.authorities().isEmpty()) return Optional.empty();
-        throw new ConfigurationException(section + ".ca is set by " + configuration.origin(section + ".ca") + ", but " + section
-                + ".cert and .key are not: without them clients cannot be asked for certificates. Set them, or remove the ca");
+        throw new ConfigurationException(section + ".ca is set by " + configuration.origin(section + ".ca") + ", but " + section + ".cert and .key are not, so client certificates cannot be requested;" + " set them, or remove the ca setting");
     }
 
     private Optional<Tls> grpc(String component) throws ConfigurationException {
@@ -164,9 +163,7 @@ public final class TlsSettings {
             requireNoAuthority(section);
             return Optional.empty();
         }
-        throw new ConfigurationException(section + ".allowed_commonNames is set by "
-                + configuration.origin(section + ".allowed_commonNames") + ", but " + section
-                + ".cert and .key are not: without them nobody shows a name. Set them, or remove the names");
+        throw new ConfigurationException(section + ".allowed_commonNames is set by " + configuration.origin(section + ".allowed_commonNames") + ", but " + section + ".cert and .key are not, so clients present no common name; set them, or remove allowed_commonNames");
     }
 
     private Tls.Origin origin(String certificate, String key) {
@@ -181,21 +178,18 @@ public final class TlsSettings {
         if (origin.certificate().isPresent() == origin.key().isPresent()) return;
         String configuredKey = origin.certificate().isPresent() ? certificate : key;
         String missing = origin.certificate().isPresent() ? key : certificate;
-        throw new ConfigurationException(configuredKey + " is set by " + configuration.origin(configuredKey) + ", but " + missing
-                + " is not: set both, or none for plain text");
+        throw new ConfigurationException(configuredKey + " is set by " + configuration.origin(configuredKey) + ", but " + missing + " is not; set both, or neither for plaintext");
     }
 
     private static void requireAuthority(Tls.Origin origin) throws ConfigurationException {
         if (origin.authorities().isPresent()) return;
-        throw new ConfigurationException(origin.certificate().map(ConfiguredFile::toString).orElse("a certificate")
-                + " needs grpc.ca beside it: the certificate of the authority by which servers and clients know each other");
+        throw new ConfigurationException(origin.certificate().map(ConfiguredFile::toString).orElse("a certificate") + " also requires grpc.ca, the CA certificate that servers and clients use to authenticate each other");
     }
 
     /** Whoever names an authority wants gRPC encrypted, so a process without a certificate of its own does not go on in plain text. */
     private void requireNoAuthority(String section) throws ConfigurationException {
         if (file("grpc.ca").isEmpty()) return;
-        throw new ConfigurationException("grpc.ca is set by " + configuration.origin("grpc.ca") + ", but " + section + ".cert and "
-                + section + ".key are not: this process would use gRPC in plain text. Set them, or remove grpc.ca");
+        throw new ConfigurationException("grpc.ca is set by " + configuration.origin("grpc.ca") + ", but " + section + ".cert and " + section + ".key are not, so this process would use plaintext gRPC; set them, or remove grpc.ca");
     }
 
     private synchronized Tls remembered(Tls tls) {

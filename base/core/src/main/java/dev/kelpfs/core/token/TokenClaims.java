@@ -28,7 +28,7 @@ public final class TokenClaims {
     /** @throws IllegalArgumentException if the bytes are not one JSON object */
     static TokenClaims parse(byte[] json) {
         try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), json)) {
-            if (parser.nextToken() != JsonToken.START_OBJECT) throw new IllegalArgumentException("a token holds JSON objects");
+            if (parser.nextToken() != JsonToken.START_OBJECT) throw new IllegalArgumentException("token segment is not a JSON object");
             Map<String, Object> values = new HashMap<>();
             while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
                 String name = parser.currentName();
@@ -36,7 +36,7 @@ public final class TokenClaims {
                 if (token == JsonToken.VALUE_NULL) values.remove(name);
                 else values.put(name, value(parser, token));
             }
-            if (parser.nextToken() != null) throw new IllegalArgumentException("more follows the JSON object of a token");
+            if (parser.nextToken() != null) throw new IllegalArgumentException("trailing data after the JSON object in a token");
             return new TokenClaims(values);
         } catch (JacksonException malformed) {
             throw new IllegalArgumentException("malformed JSON in a token", malformed);

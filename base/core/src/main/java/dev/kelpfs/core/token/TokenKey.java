@@ -153,7 +153,7 @@ public final class TokenKey {
             mac.init(new SecretKeySpec(key, algorithm));
             return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
         } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("this Java runtime has no " + algorithm, missing);
+            throw new IllegalStateException("this Java runtime does not support " + algorithm, missing);
         }
     }
 

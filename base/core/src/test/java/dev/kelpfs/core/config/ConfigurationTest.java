@@ -90,7 +90,7 @@ class ConfigurationTest {
         assertThat(configuration.text("grpc.volume.allowed_commonNames")).contains("x");
         assertThat(configuration.origin("grpc.volume.allowed_commonNames"))
                 .isEqualTo("the variable WEED_GRPC_VOLUME_ALLOWED_COMMONNAMES");
-        assertThat(configuration.text("master.volume_growth.copy_1")).as("an empty variable is none").contains("3");
+        assertThat(configuration.text("master.volume_growth.copy_1")).as("an empty variable counts as unset").contains("3");
     }
 
     @Test
@@ -146,8 +146,8 @@ class ConfigurationTest {
                         "./volume.toml", "[volume.disk.io]\nprobe = true\n"),
                 Map.of(), "security", "master", "volume");
         assertThat(configuration.warnings()).hasSize(2);
-        assertThat(configuration.warnings().get(0)).contains("/given/security.toml", "line 1", "skipped");
-        assertThat(configuration.warnings().get(1)).contains("/given/master.toml", "permission denied", "skipped");
+        assertThat(configuration.warnings().get(0)).contains("/given/security.toml", "line 1", "skipping");
+        assertThat(configuration.warnings().get(1)).contains("/given/master.toml", "permission denied", "skipping");
         assertThat(configuration.text("volume.disk.io.probe")).contains("true");
     }
 
@@ -155,7 +155,7 @@ class ConfigurationTest {
     void aKeyWithAStarKnowsAllThatFit() {
         assertThat(KEYS.find("MySQL.hostname")).map(KnownKey::pattern).contains("mysql.*");
         assertThat(KEYS.find("mysql.pool.size")).map(KnownKey::pattern).contains("mysql.*.*");
-        assertThat(KEYS.find("mysql.password")).as("an exact one comes first").map(KnownKey::pattern).contains("mysql.password");
+        assertThat(KEYS.find("mysql.password")).as("an exact match takes precedence").map(KnownKey::pattern).contains("mysql.password");
         assertThat(KEYS.find("mysql.a.b.c")).isEmpty();
     }
 
@@ -185,8 +185,8 @@ class ConfigurationTest {
         files.put("/given/security.toml", "[guard]\nwhite_list = \"10.0.0.2\"\n");
         assertThat(loader.loadIntact(names, atStart).text("guard.white_list")).contains("10.0.0.2");
         files.put("/given/security.toml", "[guard\n");
-        assertThatThrownBy(() -> loader.loadIntact(names, atStart)).hasMessageContaining("no valid TOML");
+        assertThatThrownBy(() -> loader.loadIntact(names, atStart)).hasMessageContaining("not valid TOML");
         files.remove("/given/security.toml");
-        assertThatThrownBy(() -> loader.loadIntact(names, atStart)).hasMessageContaining("security.toml is gone");
+        assertThatThrownBy(() -> loader.loadIntact(names, atStart)).hasMessageContaining("security.toml no longer exists");
     }
 }

@@ -19,7 +19,7 @@ class PeerHttpSettingsTest {
         try (ServerSocket server = new ServerSocket(0, 50, here)) {
             URI secure = URI.create("https://" + here.getHostAddress() + ":" + server.getLocalPort());
             assertThatThrownBy(() -> client.send(HttpRequest.newBuilder(secure).build(), BodyHandlers.discarding()))
-                    .hasStackTraceContaining("speaks plain HTTP only");
+                    .hasStackTraceContaining("supports plain HTTP only");
         }
     }
 }

@@ -34,7 +34,7 @@ class ClusterKeyTest {
         String token = key("secret").token();
         assertThat(server.admits(token)).isTrue();
         now = now.plus(Duration.ofMinutes(11));
-        assertThat(server.admits(token)).as("although it was known").isFalse();
+        assertThat(server.admits(token)).as("even though it was accepted before").isFalse();
     }
 
     /** Both are signed with the same key, but whoever may write one file must not administer the cluster. */
@@ -56,7 +56,7 @@ class ClusterKeyTest {
             assertThat(early.admits(late.token())).as("minute %d", minute).isTrue();
             now = now.plus(Duration.ofMinutes(1));
         }
-        assertThat(early.admits(key("old").token())).as("in the end").isFalse();
+        assertThat(early.admits(key("old").token())).as("after the rotation").isFalse();
     }
 
     @Test

@@ -7,6 +7,6 @@ public final class CrashedException extends IOException {
     private static final long serialVersionUID = 1L;
 
     public CrashedException() {
-        super("the process died as planned");
+        super("simulated process crash");
     }
 }

@@ -95,7 +95,7 @@ public final class FaultyDisk implements Disk {
      */
     public synchronized MemoryDisk afterProcessDeath(int doneBytes) {
         TornWrite write = torn;
-        if (write == null) throw new IllegalStateException("the process did not die in a write that had done nothing");
+        if (write == null) throw new IllegalStateException("the process did not crash at the start of a write");
         byte[] done = Arrays.copyOf(write.bytes(), doneBytes);
         return diskWith(names, file -> file == write.file() ? file.currentWith(write.offset(), done) : file.current());
     }
@@ -118,7 +118,7 @@ public final class FaultyDisk implements Disk {
         try {
             return MemoryDisk.of(InstantSource.fixed(Instant.EPOCH), CAPACITY_BYTES, directories, contents);
         } catch (IOException impossible) {
-            throw new IllegalStateException("a memory disk refused plain files", impossible);
+            throw new IllegalStateException("the memory disk rejected regular files", impossible);
         }
     }
 

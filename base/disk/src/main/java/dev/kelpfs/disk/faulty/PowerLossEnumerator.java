@@ -36,7 +36,7 @@ public final class PowerLossEnumerator implements PowerLossChoices {
     public int choose(int bound) {
         if (position == digits.size()) digits.add(new int[] {0, bound});
         int[] digit = digits.get(position++);
-        if (digit[1] != bound) throw new IllegalStateException("the run differs from the one before; it must be repeatable");
+        if (digit[1] != bound) throw new IllegalStateException("this run diverged from the previous one; runs must be deterministic");
         return digit[0];
     }
 

@@ -101,7 +101,7 @@ final class MemoryContent {
 
     synchronized void truncate(long newSize) {
         if (newSize < 0 || newSize > size) {
-            throw new IllegalArgumentException("cannot cut " + path + " of " + size + " bytes to " + newSize);
+            throw new IllegalArgumentException("cannot truncate " + path + " from " + size + " to " + newSize + " bytes");
         }
         if (shared) copyBytes((int) newSize);
         else Arrays.fill(bytes, (int) newSize, size, (byte) 0);

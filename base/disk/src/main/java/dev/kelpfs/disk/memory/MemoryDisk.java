@@ -99,7 +99,7 @@ public final class MemoryDisk implements Disk {
     private static IOException directoryAt(Path path, Open mode) {
         return switch (mode) {
             case READ, READ_WRITE -> new FileSystemException(path.toString(), null, "is a directory, expected a file");
-            case CREATE, CREATE_NEW -> new FileAlreadyExistsException(path.toString(), null, "a directory is in the way");
+            case CREATE, CREATE_NEW -> new FileAlreadyExistsException(path.toString(), null, "exists and is a directory");
         };
     }
 
@@ -152,7 +152,7 @@ public final class MemoryDisk implements Disk {
     @Override
     public synchronized void createDirectories(Path directory) throws IOException {
         for (Path at = clean(directory); at != null; at = at.getParent()) {
-            if (files.containsKey(at)) throw new FileAlreadyExistsException(at.toString(), null, "a file is in the way");
+            if (files.containsKey(at)) throw new FileAlreadyExistsException(at.toString(), null, "exists and is not a directory");
         }
         for (Path at = clean(directory); at != null && at.getParent() != null; at = at.getParent()) directories.add(at);
     }
@@ -165,7 +165,7 @@ public final class MemoryDisk implements Disk {
         if (content == null) throw new NoSuchFileException(from.toString());
         Path parent = target.getParent();
         if (parent != null && !directoryExists(parent)) throw new NoSuchFileException(to.toString());
-        if (directoryExists(target)) throw new FileAlreadyExistsException(to.toString(), null, "a directory is in the way");
+        if (directoryExists(target)) throw new FileAlreadyExistsException(to.toString(), null, "exists and is a directory");
         if (source.equals(target)) return;
         files.remove(source);
         MemoryContent replaced = files.put(target, content);

@@ -28,7 +28,7 @@ final class MemoryFile implements DiskFile {
 
     @Override
     public int readNow(ByteBuffer target, long offset) throws IOException {
-        if (!target.isDirect()) throw new IllegalArgumentException("readNow needs a direct buffer");
+        if (!target.isDirect()) throw new IllegalArgumentException("readNow requires a direct buffer");
         return read(target, offset);
     }
 

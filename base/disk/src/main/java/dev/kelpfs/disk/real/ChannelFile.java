@@ -49,7 +49,7 @@ final class ChannelFile implements DiskFile {
         };
         if (Files.isDirectory(path)) {
             if (mode == Open.CREATE || mode == Open.CREATE_NEW) {
-                throw new FileAlreadyExistsException(path.toString(), null, "a directory is in the way");
+                throw new FileAlreadyExistsException(path.toString(), null, "exists and is a directory");
             }
             throw new FileSystemException(path.toString(), null, "is a directory, expected a file");
         }
@@ -83,7 +83,7 @@ final class ChannelFile implements DiskFile {
 
     @Override
     public int readNow(ByteBuffer target, long offset) throws IOException {
-        if (!target.isDirect()) throw new IllegalArgumentException("readNow needs a direct buffer");
+        if (!target.isDirect()) throw new IllegalArgumentException("readNow requires a direct buffer");
         if (target.isReadOnly()) throw new ReadOnlyBufferException();
         checkOffset(offset);
         checkOpen();
@@ -113,7 +113,7 @@ final class ChannelFile implements DiskFile {
     public void truncate(long size) throws IOException {
         checkWritable();
         long now = size();
-        if (size < 0 || size > now) throw new IllegalArgumentException("cannot cut " + path + " of " + now + " bytes to " + size);
+        if (size < 0 || size > now) throw new IllegalArgumentException("cannot truncate " + path + " from " + now + " to " + size + " bytes");
         try {
             channel.truncate(size);
         } catch (IOException failed) {
@@ -145,7 +145,7 @@ final class ChannelFile implements DiskFile {
             return result.get();
         } catch (ExecutionException failed) {
             if (failed.getCause() instanceof IOException io) throw named(io, operation);
-            throw new IllegalStateException("the channel of " + path + " failed", failed.getCause());
+            throw new IllegalStateException("file channel for " + path + " failed", failed.getCause());
         } catch (InterruptedException impossible) {
             Thread.currentThread().interrupt();
             throw new IOException(operation + " " + path + " was interrupted", impossible);

@@ -215,6 +215,6 @@ final class NativeCalls {
 
     private static IllegalStateException bug(Throwable cause) {
         if (cause instanceof Error error) throw error;
-        return new IllegalStateException("a downcall was linked with another shape than it is used with", cause);
+        return new IllegalStateException("downcall invoked with a signature other than the one it was linked with", cause);
     }
 }

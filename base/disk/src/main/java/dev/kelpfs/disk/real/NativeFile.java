@@ -82,7 +82,7 @@ final class NativeFile implements DiskFile {
                 if (fd >= 0) return fd;
                 int error = scratch.error();
                 if (error == NativeCalls.EISDIR && (flags & NativeCalls.O_CREAT) != 0) {
-                    throw new FileAlreadyExistsException(path.toString(), null, "a directory is in the way");
+                    throw new FileAlreadyExistsException(path.toString(), null, "exists and is a directory");
                 }
                 if (error != NativeCalls.EINTR) throw NativeFailures.of(path, "open", error);
             }
@@ -126,7 +126,7 @@ final class NativeFile implements DiskFile {
 
     @Override
     public int readNow(ByteBuffer target, long offset) throws IOException {
-        if (!target.isDirect()) throw new IllegalArgumentException("readNow needs a direct buffer");
+        if (!target.isDirect()) throw new IllegalArgumentException("readNow requires a direct buffer");
         checkArguments(target, offset);
         ScratchMemory scratch = begin();
         try {
@@ -294,7 +294,7 @@ final class NativeFile implements DiskFile {
             int error = scratch.error();
             // Any other error means that this file system cannot reserve space, which is allowed.
             if (error == NativeCalls.ENOSPC || error == NativeCalls.EDQUOT || error == NativeCalls.EIO) {
-                throw NativeFailures.of(path, "reserve room for", error);
+                throw NativeFailures.of(path, "reserve space for", error);
             }
         } finally {
             end(scratch);
@@ -307,7 +307,7 @@ final class NativeFile implements DiskFile {
         try {
             long now = size(scratch);
             if (size < 0 || size > now) {
-                throw new IllegalArgumentException("cannot cut " + path + " of " + now + " bytes to " + size);
+                throw new IllegalArgumentException("cannot truncate " + path + " from " + now + " to " + size + " bytes");
             }
             while (NativeCalls.ftruncate(scratch, fd, size) < 0) retryIfInterrupted(scratch, "truncate");
         } finally {

@@ -116,7 +116,7 @@ public final class RealDisk implements Disk {
         if (Files.isDirectory(directory)) return;
         for (Path at = directory.toAbsolutePath(); at != null; at = at.getParent()) {
             if (Files.exists(at) && !Files.isDirectory(at)) {
-                throw new FileAlreadyExistsException(at.toString(), null, "a file is in the way");
+                throw new FileAlreadyExistsException(at.toString(), null, "exists and is not a directory");
             }
         }
         Files.createDirectories(directory);
@@ -124,11 +124,11 @@ public final class RealDisk implements Disk {
 
     @Override
     public void rename(Path from, Path to) throws IOException {
-        if (Files.isDirectory(to)) throw new FileAlreadyExistsException(to.toString(), null, "a directory is in the way");
+        if (Files.isDirectory(to)) throw new FileAlreadyExistsException(to.toString(), null, "exists and is a directory");
         try {
             Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
         } catch (AtomicMoveNotSupportedException twoFileSystems) {
-            throw new IOException("cannot rename " + from + " to " + to + " in one step: they lie on different file systems",
+            throw new IOException("cannot atomically rename " + from + " to " + to + ": they are on different file systems",
                     twoFileSystems);
         }
     }
@@ -216,7 +216,7 @@ public final class RealDisk implements Disk {
 
     @Override
     public DiskLock lock(Path path, String owner) throws IOException {
-        if (Files.isDirectory(path)) throw new FileAlreadyExistsException(path.toString(), null, "a directory is in the way");
+        if (Files.isDirectory(path)) throw new FileAlreadyExistsException(path.toString(), null, "exists and is a directory");
         return RealLock.take(path, owner);
     }
 }

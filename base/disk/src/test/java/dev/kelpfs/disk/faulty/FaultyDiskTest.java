@@ -142,7 +142,7 @@ class FaultyDiskTest extends DiskContract {
             same.write(text("......"), 0);
             assertThatThrownBy(() -> same.write(text("abcdef"), 0)).isInstanceOf(CrashedException.class);
             assertThatThrownBy(() -> same.write(text("later"), 0)).isInstanceOf(CrashedException.class);
-            assertThat(content(atOnce.afterProcessDeath(done))).as("asked for afterwards").isEqualTo(left);
+            assertThat(content(atOnce.afterProcessDeath(done))).as("torn length chosen after the crash").isEqualTo(left);
         }
     }
 

@@ -56,7 +56,7 @@ class MemoryDiskTest extends DiskContract {
         try (DiskFile file = small.open(FILE, Open.CREATE); DiskFile other = small.open(OTHER, Open.CREATE)) {
             file.write(text("ab"), 0);
             assertThatThrownBy(() -> file.reserve(11)).isInstanceOf(DiskFullException.class).hasMessageContaining("/file");
-            assertThat(small.space(FILE).freeBytes()).as("nothing is kept then").isEqualTo(8);
+            assertThat(small.space(FILE).freeBytes()).as("a failed reservation holds no space").isEqualTo(8);
             file.reserve(7);
             file.reserve(5); // less than there is already
             assertThat(small.space(FILE).freeBytes()).isEqualTo(3);
@@ -68,7 +68,7 @@ class MemoryDiskTest extends DiskContract {
             other.truncate(1);
             file.reserve(9);
             file.truncate(4);
-            assertThat(small.space(FILE).freeBytes()).as("a cut gives up what is behind it").isEqualTo(5);
+            assertThat(small.space(FILE).freeBytes()).as("truncation releases the reserved space beyond the new end").isEqualTo(5);
             file.reserve(9);
             small.delete(FILE);
             assertThat(small.space(OTHER).freeBytes()).isEqualTo(9);

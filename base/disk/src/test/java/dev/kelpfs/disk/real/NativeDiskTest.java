@@ -32,7 +32,7 @@ class NativeDiskTest extends RealDiskContract {
     void needNativeCalls() {
         boolean linux = System.getProperty("os.name").equals("Linux");
         assertThat(RealDisk.create().usesNativeCalls()).isEqualTo(linux);
-        assumeTrue(linux, "the native calls are those of Linux");
+        assumeTrue(linux, "the native calls require Linux");
     }
 
     @Test
@@ -47,7 +47,7 @@ class NativeDiskTest extends RealDiskContract {
             assertThat(descriptor).isPositive();
             assertThat(file.canSend()).isTrue();
             assertThat(file.send(descriptor, 7, content.length)).isEqualTo(content.length - 7);
-            assertThat(file.send(descriptor, content.length, 10)).as("at the end").isZero();
+            assertThat(file.send(descriptor, content.length, 10)).as("at end of file").isZero();
             assertThat(NativeCalls.close(scratch, descriptor)).isZero();
             assertThat(Files.readAllBytes(target)).isEqualTo(Arrays.copyOfRange(content, 7, content.length));
             assertThatThrownBy(() -> file.send(descriptor, -1, 1)).isInstanceOf(IllegalArgumentException.class);
@@ -61,8 +61,7 @@ class NativeDiskTest extends RealDiskContract {
     void readNowGivesWhatIsInMemory() throws IOException {
         assumeTrue(
                 SUPPORTED.contains(Files.getFileStore(root).type()),
-                "reading what is in memory is tried on " + SUPPORTED + ", and the temporary directory lies on "
-                        + Files.getFileStore(root).type());
+                "non-blocking reads are tested on " + SUPPORTED + ", but the temporary directory is on " + Files.getFileStore(root).type());
         byte[] content = new Seed(7).bytes(10 * PAGE_BYTES + 17);
         Files.write(root.resolve("file"), content);
         try (DiskFile file = disk.open(root.resolve("file"), Open.READ)) {
@@ -110,8 +109,7 @@ class NativeDiskTest extends RealDiskContract {
     void readNowIsLearntByFileSystem() throws IOException {
         assumeTrue(
                 SUPPORTED.contains(Files.getFileStore(root).type()),
-                "reading what is in memory is tried on " + SUPPORTED + ", and the temporary directory lies on "
-                        + Files.getFileStore(root).type());
+                "non-blocking reads are tested on " + SUPPORTED + ", but the temporary directory is on " + Files.getFileStore(root).type());
         Path without = Path.of("/proc/self/status"); // generated when it is read
         assumeTrue(Files.isReadable(without), "needs " + without);
         store("file", "content");

@@ -27,7 +27,7 @@ final class PageCache {
             int fd = (int) OPEN.invokeExact(name, 0);
             int error = (int) ADVISE.invokeExact(fd, 0L, 0L, POSIX_FADV_DONTNEED);
             int closed = (int) CLOSE.invokeExact(fd);
-            if (fd < 0 || error != 0 || closed != 0) throw new AssertionError("cannot drop " + path + " from memory");
+            if (fd < 0 || error != 0 || closed != 0) throw new AssertionError("failed to evict " + path + " from the page cache");
         } catch (Error failed) {
             throw failed;
         } catch (Throwable failed) {

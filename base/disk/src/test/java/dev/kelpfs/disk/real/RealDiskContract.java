@@ -41,8 +41,8 @@ abstract class RealDiskContract extends DiskContract {
     void writesRealFiles() throws IOException {
         store("file", "content");
         assertThat(root.resolve("file")).hasContent("content");
-        Files.writeString(root.resolve("foreign"), "of another hand");
-        assertThat(content("foreign")).isEqualTo("of another hand");
+        Files.writeString(root.resolve("foreign"), "written externally");
+        assertThat(content("foreign")).isEqualTo("written externally");
         assertThat(disk.modifiedEpochSeconds(root.resolve("file")))
                 .isEqualTo(Files.getLastModifiedTime(root.resolve("file")).toInstant().getEpochSecond());
     }
@@ -57,7 +57,7 @@ abstract class RealDiskContract extends DiskContract {
 
         Path shared = Files.createFile(root.resolve("shared"));
         Files.setPosixFilePermissions(shared, PosixFilePermissions.fromString("rw-r-----"));
-        store("shared", "what its user has allowed stays");
+        store("shared", "existing permissions are kept");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(shared))).isEqualTo("rw-r-----");
     }
 
@@ -68,7 +68,7 @@ abstract class RealDiskContract extends DiskContract {
         try (DiskFile file = disk.open(relative.resolve("file"), Open.READ)) {
             assertThat(file.size()).isEqualTo(7);
         }
-        assumeTrue("UTF-8".equals(System.getProperty("sun.jnu.encoding")), "file names beyond ASCII need a UTF-8 locale (LC_ALL)");
+        assumeTrue("UTF-8".equals(System.getProperty("sun.jnu.encoding")), "non-ASCII file names need a UTF-8 locale (LC_ALL)");
         store("Größe-海藻", "content");
         assertThat(disk.list(root)).containsExactly("Größe-海藻", "file");
         assertThat(root.resolve("Größe-海藻")).hasContent("content");
@@ -126,7 +126,7 @@ abstract class RealDiskContract extends DiskContract {
 
     @Test
     void noDescriptorIsLeftBehind() throws IOException {
-        assumeTrue(Files.isDirectory(DESCRIPTORS), "open files are counted in " + DESCRIPTORS);
+        assumeTrue(Files.isDirectory(DESCRIPTORS), "counting open files requires " + DESCRIPTORS);
         store("file", "content");
         disk.createDirectories(root.resolve("directory"));
         DiskFile open = disk.open(root.resolve("file"), Open.READ);

@@ -38,7 +38,7 @@ final class BufferedExchange extends PeerExchange {
     String content(ByteBuf piece) {
         int bytes = piece.readableBytes();
         try {
-            if (body.length + bytes > MAX_BYTES) return "the answer is longer than " + MAX_BYTES + " bytes";
+            if (body.length + bytes > MAX_BYTES) return "sent a response larger than " + MAX_BYTES + " bytes";
             byte[] joined = bytes == 0 ? body : Arrays.copyOf(body, body.length + bytes);
             if (bytes > 0) System.arraycopy(ByteBufUtil.getBytes(piece), 0, joined, body.length, bytes);
             body = joined;

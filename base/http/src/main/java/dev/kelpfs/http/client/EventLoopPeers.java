@@ -51,7 +51,7 @@ final class EventLoopPeers {
 
     void start(PeerExchange exchange) {
         if (closed) {
-            exchange.fail(PeerFailure.BROKEN, "this server is stopping");
+            exchange.fail(PeerFailure.BROKEN, "this server is shutting down");
             return;
         }
         String peer = exchange.request().peer();

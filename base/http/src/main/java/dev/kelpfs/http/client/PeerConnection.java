@@ -144,13 +144,13 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         pendingBytes = pending;
         Duration timeout = running.request().timeout();
         if (ticker.since(movedAtNanos).compareTo(timeout) > 0) {
-            String what = pending > 0 ? "took no data" : answering ? "stopped sending its response" : "did not answer";
+            String what = pending > 0 ? "accepted no data" : answering ? "stopped sending its response" : "did not respond";
             fail(PeerFailure.TIMEOUT, what + " for " + timeout.toMillis() / 1e3 + " s");
         }
     }
 
     void close() {
-        if (exchange != null) fail(PeerFailure.BROKEN, "this server is stopping");
+        if (exchange != null) fail(PeerFailure.BROKEN, "was disconnected: this server is shutting down");
         else channel.close();
     }
 
@@ -160,7 +160,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         if (running == null || !(message instanceof HttpObject part) || part.decoderResult().isFailure()) {
             boolean malformed = running != null && message instanceof HttpObject;
             ReferenceCountUtil.release(message);
-            if (malformed) fail(PeerFailure.BROKEN, "sent no proper HTTP answer");
+            if (malformed) fail(PeerFailure.BROKEN, "sent a malformed HTTP response");
             else channel.close();
             return;
         }
@@ -196,7 +196,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
             pool.startOnNew(running);
             return;
         }
-        if (running != null) fail(PeerFailure.BROKEN, "closed the connection " + (answering ? "within its answer" : "without an answer"));
+        if (running != null) fail(PeerFailure.BROKEN, "closed the connection " + (answering ? "in the middle of its response" : "without responding"));
         pool.connectionClosed(this);
     }
 

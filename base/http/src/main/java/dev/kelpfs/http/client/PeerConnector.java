@@ -64,7 +64,7 @@ final class PeerConnector {
         int colon = peer.lastIndexOf(':');
         int port = colon < 1 ? 0 : port(peer.substring(colon + 1));
         if (port < 1) {
-            refused.accept(PeerFailure.REFUSED, "\"" + peer + "\" is no host:port");
+            refused.accept(PeerFailure.REFUSED, "\"" + peer + "\" is not a valid host:port");
             return;
         }
         String host = peer.substring(0, colon);
@@ -79,7 +79,7 @@ final class PeerConnector {
             try {
                 for (InetAddress address : InetAddress.getAllByName(host)) found.add(new InetSocketAddress(address, port));
             } catch (UnknownHostException unknown) {
-                failure = peer + ": the name \"" + host + "\" has no address";
+                failure = peer + ": cannot resolve host \"" + host + "\"";
             }
             String reason = failure;
             try {
@@ -103,9 +103,9 @@ final class PeerConnector {
             } else if (index + 1 < addresses.size()) {
                 connect(addresses, index + 1, made, refused);
             } else if (done.cause() instanceof ConnectTimeoutException) {
-                refused.accept(PeerFailure.TIMEOUT, peer + " took no connection for " + CONNECT_MILLIS / 1e3 + " s");
+                refused.accept(PeerFailure.TIMEOUT, "connecting to " + peer + " timed out after " + CONNECT_MILLIS / 1e3 + " s");
             } else {
-                refused.accept(PeerFailure.REFUSED, peer + " cannot be reached: " + done.cause().getMessage());
+                refused.accept(PeerFailure.REFUSED, peer + " is unreachable: " + done.cause().getMessage());
             }
         });
     }
@@ -142,7 +142,7 @@ final class PeerConnector {
         try {
             return InetAddress.getByAddress(literal);
         } catch (UnknownHostException impossible) {
-            throw new IllegalStateException("an address has 4 or 16 bytes", impossible);
+            throw new IllegalStateException("an IP address must have 4 or 16 bytes", impossible);
         }
     }
 }

@@ -36,7 +36,7 @@ final class PeerHandshake extends ChannelInboundHandlerAdapter {
                 made.accept(channel);
             } else {
                 channel.close();
-                refused.accept(PeerFailure.REFUSED, peer + " and this server do not agree on TLS: " + done.cause().getMessage());
+                refused.accept(PeerFailure.REFUSED, "TLS handshake with " + peer + " failed: " + done.cause().getMessage());
             }
         });
     }

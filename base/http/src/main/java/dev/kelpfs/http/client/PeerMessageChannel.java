@@ -66,7 +66,7 @@ final class PeerMessageChannel extends MessageChannel {
         if (!late.isEmpty()) stalled = true;
         for (Waiting waiting : late) {
             waiting.then.failed(PeerFailure.TIMEOUT,
-                    peer + " did not answer for " + waiting.timeout.toMillis() / 1e3 + " s");
+                    peer + " did not respond within " + waiting.timeout.toMillis() / 1e3 + " s");
         }
     }
 
@@ -79,6 +79,6 @@ final class PeerMessageChannel extends MessageChannel {
         onClosed.run();
         List<Waiting> left = new ArrayList<>(unanswered.values());
         unanswered.clear();
-        for (Waiting waiting : left) waiting.then.failed(PeerFailure.BROKEN, peer + " closed the connection without an answer");
+        for (Waiting waiting : left) waiting.then.failed(PeerFailure.BROKEN, peer + " closed the connection without responding");
     }
 }

@@ -45,7 +45,7 @@ final class PeerPool {
     /** Starts an exchange on a new connection, or as soon as one becomes free. */
     void startOnNew(PeerExchange exchange) {
         if (waiting.size() >= MAX_WAITING) {
-            exchange.fail(PeerFailure.BUSY, exchange.request().peer() + " is behind: " + MAX_WAITING + " requests wait for it");
+            exchange.fail(PeerFailure.BUSY, exchange.request().peer() + " is backlogged: " + MAX_WAITING + " requests are queued for it");
             return;
         }
         waiting.addLast(new Waiting(exchange, connector.ticker().nanos()));
@@ -102,8 +102,7 @@ final class PeerPool {
             Duration timeout = first.exchange.request().timeout();
             if (connector.ticker().since(first.sinceNanos).compareTo(timeout) <= 0) break;
             waiting.removeFirst();
-            first.exchange.fail(PeerFailure.TIMEOUT, first.exchange.request().peer() + " had no connection free for "
-                    + timeout.toMillis() / 1e3 + " s");
+            first.exchange.fail(PeerFailure.TIMEOUT, "no connection to " + first.exchange.request().peer() + " became available within " + timeout.toMillis() / 1e3 + " s");
         }
         return !all.isEmpty() || !waiting.isEmpty() || connecting > 0;
     }
@@ -112,7 +111,7 @@ final class PeerPool {
         closed = true;
         List<Waiting> left = new ArrayList<>(waiting);
         waiting.clear();
-        left.forEach(one -> one.exchange.fail(PeerFailure.BROKEN, "this server is stopping"));
+        left.forEach(one -> one.exchange.fail(PeerFailure.BROKEN, "this server is shutting down"));
         List.copyOf(all).forEach(PeerConnection::close);
     }
 }

@@ -26,12 +26,12 @@ public record PeerRequest(
     public PeerRequest {
         headers = List.copyOf(headers);
         body = List.copyOf(body);
-        if (headers.size() % 2 != 0) throw new IllegalArgumentException("headers are name and value in turn");
+        if (headers.size() % 2 != 0) throw new IllegalArgumentException("headers must be alternating names and values");
         if (!timeout.isPositive()) throw new IllegalArgumentException("timeout must be positive, got " + timeout);
-        if (!target.startsWith("/")) throw new IllegalArgumentException("a target starts with a slash, got \"" + target + "\"");
+        if (!target.startsWith("/")) throw new IllegalArgumentException("request target must start with a slash, got \"" + target + "\"");
         for (int i = 0; i < target.length(); i++) {
             if (target.charAt(i) <= ' ' || target.charAt(i) >= 0x7f) {
-                throw new IllegalArgumentException("a target is printable ASCII without spaces, got \"" + target + "\"");
+                throw new IllegalArgumentException("request target must be printable ASCII without spaces, got \"" + target + "\"");
             }
         }
     }
@@ -61,7 +61,7 @@ public record PeerRequest(
      * @throws IllegalArgumentException if the name is none
      */
     public PeerRequest header(String name, String value) {
-        if (!Response.isHeaderName(name)) throw new IllegalArgumentException("\"" + name + "\" cannot be the name of a header");
+        if (!Response.isHeaderName(name)) throw new IllegalArgumentException("invalid header name \"" + name + "\"");
         List<String> more = new ArrayList<>(headers);
         more.add(name);
         more.add(value);

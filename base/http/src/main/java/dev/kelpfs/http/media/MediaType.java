@@ -33,7 +33,7 @@ public record MediaType(String type, Map<String, String> parameters) {
         while (scanner.next()) {
             encoded |= ExtendedParameters.isEncoded(scanner.name(), scanner.value());
             if (raw.putIfAbsent(scanner.name(), scanner.value()) != null) {
-                throw new MalformedMediaTypeException("parameter " + scanner.name() + " comes twice");
+                throw new MalformedMediaTypeException("duplicate parameter " + scanner.name());
             }
         }
         return new MediaType(type, encoded ? ExtendedParameters.decode(raw) : raw);
@@ -50,8 +50,8 @@ public record MediaType(String type, Map<String, String> parameters) {
                 ? Tokens.isToken(type, 0, type.length())
                 : Tokens.isToken(type, 0, slash) && Tokens.isToken(type, slash + 1, type.length());
         if (!fine) {
-            String what = type.isEmpty() ? "no media type" : "\"" + type + "\" is no media type";
-            throw new MalformedMediaTypeException(what + "; expected something like text/plain");
+            String what = type.isEmpty() ? "no media type" : "\"" + type + "\" is not a valid media type";
+            throw new MalformedMediaTypeException(what + "; expected a value such as text/plain");
         }
     }
 }

@@ -110,7 +110,7 @@ public final class TypesByExtension {
 
     private static void type(String type, String extensions) {
         for (String extension : extensions.split(" ")) {
-            if (TYPES.put(extension, type) != null) throw new IllegalStateException("two types for the extension " + extension);
+            if (TYPES.put(extension, type) != null) throw new IllegalStateException("duplicate media type for extension " + extension);
         }
     }
 }

@@ -15,11 +15,11 @@ public record Boundary(String text) {
 
     public Boundary {
         if (text.isEmpty() || text.length() > MAX_LENGTH) {
-            throw new IllegalArgumentException("a multipart boundary has 1 to 70 characters, got " + text.length());
+            throw new IllegalArgumentException("multipart boundary must be 1 to 70 characters long, got " + text.length());
         }
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) < ' ' || text.charAt(i) > '~') {
-                throw new IllegalArgumentException("a multipart boundary is printable ASCII, got \"" + text + "\"");
+                throw new IllegalArgumentException("multipart boundary must be printable ASCII, got \"" + text + "\"");
             }
         }
     }

@@ -22,8 +22,7 @@ public final class FileFormRules {
     public static void requireNoMetadata(PartHeaders part) {
         for (String name : part.names()) {
             if (!name.startsWith(METADATA) && !name.equals(LANGUAGE)) continue;
-            throw new HttpException(400, name + " has no effect as a header of a part of the form; send it as a header of the request"
-                    + " (curl -H); nothing was stored");
+            throw new HttpException(400, name + " has no effect as a form part header; send it as a request header (curl -H);" + " nothing was stored");
         }
     }
 
@@ -35,8 +34,7 @@ public final class FileFormRules {
     public static void requireOtherField(PartHeaders part) throws MultipartException {
         Optional<String> name = part.name().filter(PARAMETERS::contains);
         if (name.isEmpty()) return;
-        throw new MultipartException("the form has a field " + name.get() + ", which has an effect only in the URL (?" + name.get()
-                + "=...); nothing was stored");
+        throw new MultipartException("form field " + name.get() + " only takes effect as a URL parameter (?" + name.get() + "=...); nothing was stored");
     }
 
     /**
@@ -47,7 +45,6 @@ public final class FileFormRules {
     public static void requireNoFile(PartHeaders part) throws MultipartException {
         requireOtherField(part);
         if (part.fileName().isEmpty()) return;
-        throw new MultipartException("the form has several files, and one id holds one file; nothing was stored; send each to an id of its"
-                + " own");
+        throw new MultipartException("the form contains multiple files, but a file id holds only one; nothing was stored;" + " upload each file to a separate id");
     }
 }

@@ -16,7 +16,7 @@ public record MultipartLimits(int maxParts, int maxHeaderBytes) {
         if (maxParts < 1) throw new IllegalArgumentException("maxParts must be positive, got " + maxParts);
         if (maxHeaderBytes < 1 || maxHeaderBytes > LARGEST_HEADER_BYTES) {
             throw new IllegalArgumentException(
-                    "maxHeaderBytes must be 1 to " + LARGEST_HEADER_BYTES + ", got " + maxHeaderBytes);
+                    "maxHeaderBytes must be between 1 and " + LARGEST_HEADER_BYTES + ", got " + maxHeaderBytes);
         }
     }
 

@@ -124,7 +124,7 @@ final class PartScanner {
         if (first == '-' && next() == '-') return true;
         while (first == ' ' || first == '\t') first = next();
         if (first == '\r') first = next();
-        if (first != '\n') throw new MultipartException("a multipart boundary must be followed by a line end or by --");
+        if (first != '\n') throw new MultipartException("a multipart boundary must be followed by a line break or --");
         return false;
     }
 
@@ -142,7 +142,7 @@ final class PartScanner {
                 continue;
             }
             int colon = line.indexOf(':');
-            if (colon <= 0) throw new MultipartException("a header of a part has no colon: \"" + line + "\"");
+            if (colon <= 0) throw new MultipartException("part header has no colon: \"" + line + "\"");
             name = line.substring(0, colon).strip().toLowerCase(Locale.ROOT);
             fields.putIfAbsent(name, line.substring(colon + 1).strip());
         }
@@ -154,7 +154,7 @@ final class PartScanner {
         while (true) {
             int at = window.position() + length;
             if (length > maxBytes) {
-                throw new MultipartException("the headers of a part are longer than " + limits.maxHeaderBytes() + " bytes");
+                throw new MultipartException("part headers exceed " + limits.maxHeaderBytes() + " bytes");
             }
             if (at == window.limit()) {
                 fill();
@@ -181,8 +181,8 @@ final class PartScanner {
         safeUntil -= before - window.position();
         if (!more) {
             throw new MultipartException(state == State.PREAMBLE
-                    ? "the body has no part: its multipart boundary does not occur"
-                    : "the body ends within a part (unexpected EOF)");
+                    ? "the body has no parts: multipart boundary not found"
+                    : "the body ends in the middle of a part (unexpected EOF)");
         }
     }
 }

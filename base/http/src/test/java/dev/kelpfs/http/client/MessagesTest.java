@@ -94,7 +94,7 @@ class MessagesTest {
     /** Sends a message as soon as the peer has agreed to take some. */
     private Outcome tellInTheEnd(int port, String message, Duration timeout) throws Exception {
         Outcome outcome = new Outcome();
-        Await.until("the peer takes messages", LIMIT, () -> tell(port, message, timeout, outcome));
+        Await.until("the peer accepts messages", LIMIT, () -> tell(port, message, timeout, outcome));
         return outcome;
     }
 
@@ -159,11 +159,11 @@ class MessagesTest {
             List<Outcome> all = new ArrayList<>(List.of(tellInTheEnd(server.port(), "x", LIMIT)));
             for (Outcome next = new Outcome(); tell(server.port(), "x", LIMIT, next); next = new Outcome()) all.add(next);
             assertThat(all).hasSize(1024);
-            Await.until("all have come", LIMIT, () -> senders.size() == all.size());
+            Await.until("all messages arrive", LIMIT, () -> senders.size() == all.size());
             for (MessageHandler.Sender sender : senders) sender.respond(out -> text("y", out));
             for (Outcome one : all) assertThat(one.text()).isEqualTo("y");
-            assertThat(tell(server.port(), "x", LIMIT, new Outcome())).as("there is room again").isTrue();
-            Await.until("it has come", LIMIT, () -> senders.size() == all.size() + 1);
+            assertThat(tell(server.port(), "x", LIMIT, new Outcome())).as("there is capacity again").isTrue();
+            Await.until("the message arrives", LIMIT, () -> senders.size() == all.size() + 1);
             senders.getLast().respond(out -> text("y", out));
         }
     }
@@ -179,8 +179,8 @@ class MessagesTest {
                 Outcome next = new Outcome();
                 if (tell(server.port(), large, LIMIT, next)) all.add(next);
             }
-            assertThat(senders).as("4 MiB, and what was read together with the last of them").hasSizeLessThanOrEqualTo(40);
-            Await.until("all have come and are answered", LIMIT, () -> {
+            assertThat(senders).as("4 MiB, plus the rest of the last read").hasSizeLessThanOrEqualTo(40);
+            Await.until("all messages get a response", LIMIT, () -> {
                 for (MessageHandler.Sender sender = senders.poll(); sender != null; sender = senders.poll()) {
                     sender.respond(out -> text("y", out));
                 }
@@ -198,7 +198,7 @@ class MessagesTest {
                     requests.incrementAndGet();
                     exchange.respond(Response.of(200).body("what?"));
                 }).build())) {
-            Await.until("it was asked", LIMIT, () -> tell(server.port(), "x", LIMIT, new Outcome()) || requests.get() > 0);
+            Await.until("the server receives the upgrade request", LIMIT, () -> tell(server.port(), "x", LIMIT, new Outcome()) || requests.get() > 0);
             for (int i = 0; i < 100; i++) assertThat(tell(server.port(), "x", LIMIT, new Outcome())).isFalse();
             assertThat(requests).hasValue(1);
         }
@@ -277,7 +277,7 @@ class MessagesTest {
             int port = listener.getLocalPort();
             Outcome patient = tellInTheEnd(port, "a", LIMIT);
             Outcome hasty = tellInTheEnd(port, "b", Duration.ofMillis(100));
-            assertThat(hasty.text()).isEqualTo("TIMEOUT 127.0.0.1:" + port + " did not answer for 0.1 s");
+            assertThat(hasty.text()).isEqualTo("TIMEOUT 127.0.0.1:" + port + " did not respond within 0.1 s");
             assertThat(tell(port, "c", LIMIT, new Outcome())).isFalse();
             assertThat(patient).isNotDone();
             client.close();

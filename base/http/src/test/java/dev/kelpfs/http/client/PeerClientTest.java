@@ -107,7 +107,7 @@ class PeerClientTest {
                 assertThat(body.readableBytes()).isEqualTo(("number " + i).length());
                 body.release();
             }
-            assertThat(connections).as("one for each event loop at most").hasSizeBetween(1, 2);
+            assertThat(connections).as("at most one per event loop").hasSizeBetween(1, 2);
         }
     }
 
@@ -138,7 +138,7 @@ class PeerClientTest {
             assertThat(answer.contentLength()).isEqualTo(PeerResponse.UNKNOWN_LENGTH);
             ByteBuffer first = ByteBuffer.allocate(100);
             answer.body().read(first);
-            assertThat(written).as("mebibytes sent while nobody reads").hasSizeLessThan(32);
+            assertThat(written).as("MiB sent while the reader is stalled").hasSizeLessThan(32);
             byte[] rest = readAll(answer.body());
             assertThat((long) first.position() + rest.length).isEqualTo(64L * MIB);
         }
@@ -188,11 +188,11 @@ class PeerClientTest {
             PeerRequest request = to(silent.getLocalPort(), HttpMethod.GET, "/x").withTimeout(Duration.ofMillis(300));
             assertThat(send(request)).isInstanceOfSatisfying(PeerOutcome.Failed.class, failed -> {
                 assertThat(failed.kind()).isEqualTo(PeerFailure.TIMEOUT);
-                assertThat(failed.reason()).contains("127.0.0.1:" + silent.getLocalPort()).contains("did not answer");
+                assertThat(failed.reason()).contains("127.0.0.1:" + silent.getLocalPort()).contains("did not respond");
             });
             ByteBuf large = Unpooled.wrappedBuffer(new byte[32 * MIB]);
             assertThat(send(with(request, List.of(large)))).isInstanceOfSatisfying(
-                    PeerOutcome.Failed.class, failed -> assertThat(failed.reason()).contains("took no data"));
+                    PeerOutcome.Failed.class, failed -> assertThat(failed.reason()).contains("accepted no data"));
             assertThat(large.refCnt()).isEqualTo(1);
         }
     }
@@ -245,7 +245,7 @@ class PeerClientTest {
                 }
             });
             assertThat(send(to(listener.getLocalPort(), HttpMethod.GET, "/x"))).isInstanceOfSatisfying(
-                    PeerOutcome.Failed.class, failed -> assertThat(failed.reason()).contains("no proper HTTP answer"));
+                    PeerOutcome.Failed.class, failed -> assertThat(failed.reason()).contains("malformed HTTP response"));
         }
     }
 
@@ -254,7 +254,7 @@ class PeerClientTest {
         try (HttpServer server = server(Routes.builder()
                 .fallback(EventLoopHandler.blocking(_ -> Response.of(200).body(new byte[MIB]))), Duration.ofSeconds(30))) {
             assertThat(send(to(server.port(), HttpMethod.GET, "/x"))).isInstanceOfSatisfying(
-                    PeerOutcome.Failed.class, failed -> assertThat(failed.reason()).contains("longer than"));
+                    PeerOutcome.Failed.class, failed -> assertThat(failed.reason()).contains("response larger than"));
         }
     }
 
@@ -286,7 +286,7 @@ class PeerClientTest {
             for (CompletableFuture<PeerOutcome> one : all) {
                 assertThat(one.get(LIMIT_SECONDS, TimeUnit.SECONDS)).isInstanceOf(PeerOutcome.Responded.class);
             }
-            assertThat(connections).as("connections of two event loops").hasSizeLessThanOrEqualTo(128);
+            assertThat(connections).as("connections across two event loops").hasSizeLessThanOrEqualTo(128);
         }
     }
 }

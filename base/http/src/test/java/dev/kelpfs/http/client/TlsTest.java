@@ -149,11 +149,11 @@ class TlsTest {
         try (server; PeerClient client = client(tls().outgoingHttp())) {
             client.send(large, outcome::complete);
             begun.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
-            Await.until("no more is encrypted", LIMIT, () -> {
+            Await.until("encryption stalls", LIMIT, () -> {
                 long now = runtime.bufferBytes();
                 return buffered.getAndSet(now) == now;
             });
-            assertThat(buffered.get()).as("buffers of both sides").isLessThan(32L * MIB);
+            assertThat(buffered.get()).as("buffers on both sides").isLessThan(32L * MIB);
             reads.countDown();
             assertThat(outcome.get(LIMIT.toSeconds(), TimeUnit.SECONDS)).isInstanceOfSatisfying(
                     PeerOutcome.Responded.class, answer -> assertThat(answer.text()).isEqualTo(sum(content.array())));
@@ -188,7 +188,7 @@ class TlsTest {
             }
         };
         try (server; PeerClient client = client(tls().outgoingHttp())) {
-            Await.until("the peer takes messages", LIMIT, () -> loop.submit(() -> client.sendMessage("127.0.0.1:" + server.port(),
+            Await.until("the peer accepts messages", LIMIT, () -> loop.submit(() -> client.sendMessage("127.0.0.1:" + server.port(),
                     out -> out.writeCharSequence("me", StandardCharsets.UTF_8), LIMIT, taker)).get());
             assertThat(answer.get(LIMIT.toSeconds(), TimeUnit.SECONDS)).isEqualTo("me too");
         }
@@ -208,7 +208,7 @@ class TlsTest {
         try (HttpServer server = echo(); PeerClient client = client(PeerHttpSettings.PLAIN);
                 PeerResponse answer = client.open(to(server, HttpMethod.GET))) {
             assertThat(answer.status()).isEqualTo(400);
-            assertThat(new String(readAll(answer.body()), StandardCharsets.UTF_8)).contains("HTTPS only");
+            assertThat(new String(readAll(answer.body()), StandardCharsets.UTF_8)).contains("only accepts HTTPS");
         }
     }
 
@@ -219,7 +219,7 @@ class TlsTest {
         try (HttpServer server = echo()) {
             try (PeerClient client = client(tls().outgoingHttp())) {
                 assertThatThrownBy(() -> client.open(to(server, HttpMethod.GET)))
-                        .isInstanceOf(PeerException.class).hasMessageContaining("do not agree on TLS");
+                        .isInstanceOf(PeerException.class).hasMessageContaining("TLS handshake with");
             }
             set("https.client.insecure_skip_verify", "true");
             try (PeerClient client = client(tls().outgoingHttp()); PeerResponse answer = client.open(to(server, HttpMethod.GET))) {

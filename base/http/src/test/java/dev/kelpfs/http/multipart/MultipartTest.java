@@ -44,8 +44,8 @@ class MultipartTest {
         int end = new String(body, StandardCharsets.ISO_8859_1).lastIndexOf("--XbX--") + "--XbX--".length();
         for (int length = 0; length < end; length++) {
             byte[] cut = Arrays.copyOf(body, length);
-            assertThatThrownBy(() -> streamed(cut, random)).as("cut at %d", cut.length).isInstanceOf(MultipartException.class);
-            assertThatThrownBy(() -> sliced(cut)).as("cut at %d", cut.length).isInstanceOf(MultipartException.class);
+            assertThatThrownBy(() -> streamed(cut, random)).as("truncated at %d", cut.length).isInstanceOf(MultipartException.class);
+            assertThatThrownBy(() -> sliced(cut)).as("truncated at %d", cut.length).isInstanceOf(MultipartException.class);
         }
     }
 
@@ -96,7 +96,7 @@ class MultipartTest {
                                     BOUNDARY,
                                     new MultipartLimits(3, 100))
                             .nextPart())
-                    .hasMessageContaining("longer than 100 bytes");
+                    .hasMessageContaining("headers exceed 100 bytes");
         }
     }
 

@@ -57,8 +57,8 @@ public final class AutomaticAdmission {
      * @return the reason for a refusal; no reason if the master is a member now
      */
     public JoinResponse admit(RaftLog log, MasterMember newcomer, List<ServerAddress> itsPeers) {
-        if (!(log.leadership() instanceof Leadership.Leading)) return refuse("this master is not the leader; ask the leader");
-        if (!lock.tryLock()) return refuse("another master is being added; this one is next");
+        if (!(log.leadership() instanceof Leadership.Leading)) return refuse("this master is not the leader; send the request to the leader");
+        if (!lock.tryLock()) return refuse("another master is being added; waiting for that change to finish");
         try {
             List<MasterMember> before = log.members();
             if (before.contains(newcomer)) return JoinResponse.getDefaultInstance();
@@ -72,14 +72,14 @@ public final class AutomaticAdmission {
             log.membership().change(before, after);
             LOG.info("Members are {}", after);
             if (after.size() % 2 == 0) {
-                LOG.warn("{} masters tolerate the loss of {}, as many as {} would; add another one",
+                LOG.warn("{} masters tolerate the loss of {}, no more than {} would; add another master",
                         after.size(), after.size() / 2 - 1, after.size() - 1);
             }
             loggedRefusals.remove(newcomer.address().http());
             return JoinResponse.getDefaultInstance();
         } catch (IOException failed) {
-            LOG.warn("Master {} could not be added: {}", newcomer, failed.getMessage());
-            return refuse("the masters could not add it: " + failed.getMessage());
+            LOG.warn("Failed to add master {}: {}", newcomer, failed.getMessage());
+            return refuse("membership change failed: " + failed.getMessage());
         } finally {
             lock.unlock();
         }
@@ -101,12 +101,9 @@ public final class AutomaticAdmission {
     private JoinResponse refuseUntilAdded(RaftLog log, ServerAddress newcomer) {
         boolean takenOut = log.read(state -> state.isRemoved(newcomer));
         String reason = newcomer.http()
-                + (takenOut ? " was taken out and is no longer a member" : " is no member, nor named in the leader's -peers:")
-                + (takenOut ? " of cluster " : " cluster ") + log.read(MasterState::clusterId)
-                + " has " + log.members().stream().map(member -> member.address().http()).toList()
-                + ", led by " + log.self().address().http()
-                + ". To let it in, type cluster.raft.add -id=" + newcomer.http() + " in weed shell; else stop it";
-        if (loggedRefusals.size() < MAX_LOGGED && loggedRefusals.add(newcomer.http())) LOG.warn("A master requests to join: {}", reason);
+                + (takenOut ? " was removed and is no longer a member:" : " is neither a member nor listed in the leader's -peers:")
+                + (takenOut ? " cluster " : " cluster ") + log.read(MasterState::clusterId) + " has members " + log.members().stream().map(member -> member.address().http()).toList() + " and leader " + log.self().address().http() + ". To admit this master, run cluster.raft.add -id=" + newcomer.http() + " in weed shell; otherwise stop it";
+        if (loggedRefusals.size() < MAX_LOGGED && loggedRefusals.add(newcomer.http())) LOG.warn("A master requested to join: {}", reason);
         return JoinResponse.newBuilder().setRefusal(reason).setNeedsAPerson(true).build();
     }
 

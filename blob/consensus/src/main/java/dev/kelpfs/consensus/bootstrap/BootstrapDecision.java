@@ -143,23 +143,19 @@ public final class BootstrapDecision {
                 // Two masters bear no loss, so the third has to be there before the second joins.
                 List<String> missing = self.peers().stream().filter(peer -> !peer.isSameServer(self.self().address()))
                         .filter(peer -> answers.keySet().stream().noneMatch(peer::isSameServer)).map(ServerAddress::http).toList();
-                return missing.isEmpty() ? new Step.AskSingle(single) : new Step.Wait(members + " is the single master of cluster "
-                        + known.clusterId() + ", and becomes one of " + names(self.peers()) + " when all answer; missing " + missing);
+                return missing.isEmpty() ? new Step.AskSingle(single) : new Step.Wait(members + " is the only master of cluster " + known.clusterId() + ", which will expand to " + names(self.peers()) + " once all of them respond; missing " + missing);
             }
-            return new Step.Wait(members + " is the single master of cluster " + known.clusterId() + "; "
-                    + joinInstructions(self.self().address()));
+            return new Step.Wait(members + " is the only master of cluster " + known.clusterId() + "; " + joinInstructions(self.self().address()));
         }
         if (known.leader().isEmpty()) {
-            return new Step.Wait("cluster " + known.clusterId() + " exists, but no leader is known there; this master has no state, so it"
-                    + " does not vote. Waiting for a majority of " + members);
+            return new Step.Wait("cluster " + known.clusterId() + " exists but has no known leader; this master has no state and cannot vote. Waiting for a" + " majority of " + members);
         }
         return new Step.AskLeader(known.group(), known.leader().get());
     }
 
     /** Instructions for adding another master to a cluster of a single master. */
     public static String joinInstructions(ServerAddress newcomer) {
-        return "type cluster.raft.add -id=" + newcomer.http() + " in weed shell, or restart it with -peers that name both; then it takes "
-                + newcomer.http() + " in";
+        return "run cluster.raft.add -id=" + newcomer.http() + " in weed shell, or restart it with -peers listing both masters, so that it admits " + newcomer.http();
     }
 
     /**

@@ -40,7 +40,7 @@ final class BootstrapRule {
             MasterStatus answer = answers.get(peer);
             if (answer == null) missing.add(peer);
             else if (answer.self().address().isSameServer(peer)) responding.add(answer);
-            else misnamed.add(peer.http() + " calls itself " + answer.self().address().http());
+            else misnamed.add(peer.http() + " identifies itself as " + answer.self().address().http());
         }
         responding.sort(Comparator.comparing(standing -> standing.self().address().http()));
     }
@@ -54,10 +54,10 @@ final class BootstrapRule {
             List<MasterStatus> endorsers = responding.stream().filter(each -> each.endorsement().equals(self.endorsement())).toList();
             if (endorsers.size() >= requiredMasters()) return found(endorsers);
             if (founder.filter(self::equals).isPresent()) return new Step.Wait(waitReason());
-            return new Step.Drop(address(founder.orElseThrow()) + " founds the cluster; this master gives its own founding up");
+            return new Step.Drop(address(founder.orElseThrow()) + " is creating the cluster; this master is abandoning its own attempt");
         }
         if (self.endorsement().isPresent()) return followEndorsement(self.endorsement().get());
-        return founder.<Step>map(one -> new Step.Wait(address(one) + " founds the cluster")).orElseGet(this::chooseFounder);
+        return founder.<Step>map(one -> new Step.Wait(address(one) + " is creating the cluster")).orElseGet(this::chooseFounder);
     }
 
     private Step found(List<MasterStatus> endorsers) {
@@ -74,7 +74,7 @@ final class BootstrapRule {
         if (free.size() < requiredMasters()) return new Step.Wait(waitReason());
         MasterStatus founder = free.stream().filter(MasterStatus::bootstrap).findFirst().orElse(free.getFirst());
         if (founder.equals(self)) return new Step.Propose();
-        return new Step.Wait("enough masters are here; " + address(founder) + " founds the cluster");
+        return new Step.Wait("enough masters are up; " + address(founder) + " will create the cluster");
     }
 
     /** The next step when this master has endorsed another one. */
@@ -83,17 +83,15 @@ final class BootstrapRule {
         Optional<MasterStatus> answer = responding.stream()
                 .filter(each -> each.self().address().isSameServer(given.founder().address())).findFirst();
         if (answer.isEmpty()) {
-            return new Step.Wait("this master endorsed " + founder + " as the founder, which does not answer; start it. "
-                    + given.revocationInstructions(self.self().address()));
+            return new Step.Wait("this master endorsed " + founder + " as the founder, but it is not responding; start it. " + given.revocationInstructions(self.self().address()));
         }
         if (answer.get().self().equals(given.founder())) {
             return answer.get().endorsement().equals(Optional.of(given))
-                    ? new Step.Wait(founder + " founds the cluster, with this master")
-                    : new Step.Drop(founder + " gave the founding up that this master endorsed");
+                    ? new Step.Wait(founder + " is creating the cluster with this master as a member")
+                    : new Step.Drop(founder + " abandoned the bootstrap attempt that this master endorsed");
         }
         if (missing.isEmpty()) return new Step.Drop(founder + " has a new directory, and no listed master has a cluster");
-        return new Step.Wait("this master endorsed " + founder + " as the founder, whose directory was lost since; missing "
-                + names(missing) + ", which may have its cluster. " + given.revocationInstructions(self.self().address()));
+        return new Step.Wait("this master endorsed " + founder + " as the founder, but its directory has since been lost; missing " + names(missing) + ", which may belong to its cluster. " + given.revocationInstructions(self.self().address()));
     }
 
     private static boolean proposesItself(MasterStatus one) {
@@ -116,21 +114,18 @@ final class BootstrapRule {
         return responding.stream()
                 .filter(other -> !names(other.peers()).equals(names(self.peers())))
                 .findFirst()
-                .map(other -> "the masters were given different lists: " + address(self) + " has " + names(self.peers()) + ", "
-                        + address(other) + " has " + names(other.peers()) + "; give all the same -peers");
+                .map(other -> "the masters have different peer lists: " + address(self) + " has " + names(self.peers()) + ", " + address(other) + " has " + names(other.peers()) + "; start all of them with the same -peers");
     }
 
     /** Reports masters that use another address than the one in {@code -peers}. A master under two addresses would count twice. */
     private Optional<String> otherNames() {
         if (misnamed.isEmpty()) return Optional.empty();
-        return Optional.of("masters of -peers have other names: " + misnamed + "; write in -peers what each calls itself, or give it the"
-                + " name by -ip");
+        return Optional.of("some masters advertise a different address than the one in -peers: " + misnamed + "; use the advertised addresses in -peers, or change them with -ip");
     }
 
     private Optional<String> differentClusters() {
         if (mastersWithReferenceState().size() <= 1) return Optional.empty();
-        return Optional.of("the state of SeaweedFS in the directories belongs to different clusters: " + mastersWithReferenceState()
-                + "; start only masters of one cluster together, or move the state of the wrong ones away");
+        return Optional.of("the SeaweedFS state in the masters' directories belongs to different clusters: " + mastersWithReferenceState() + "; only start masters of the same cluster together, or move the unrelated state away");
     }
 
     /** Masters with state of SeaweedFS, by cluster id. */
@@ -146,8 +141,8 @@ final class BootstrapRule {
     /** Explains why no cluster is founded yet, and what to type. */
     private String waitReason() {
         StringBuilder reason = new StringBuilder(bootstrapsWithMajority()
-                ? "by -raftBootstrap a new cluster is founded when a majority of -peers answers and agrees, " + majority() + " of " + listed
-                : "a new cluster is founded when all of -peers answer");
+                ? "with -raftBootstrap, a new cluster is created once a majority of -peers (" + majority() + " of " + listed + ") responds and agrees"
+                : "a new cluster is created once all masters in -peers respond");
         if (!missing.isEmpty()) reason.append("; missing ").append(names(missing));
         List<MasterStatus> endorsing = responding.stream().filter(this::supportsAnother).toList();
         for (MasterStatus one : endorsing) {
@@ -157,9 +152,8 @@ final class BootstrapRule {
         }
         int free = responding.size() - endorsing.size();
         if (!bootstrapsWithMajority() && !missing.isEmpty() && free >= majority()) {
-            reason.append(". A majority is here, ").append(free).append(" of ").append(listed)
-                    .append(": to found it without the others, restart one that is here with -raftBootstrap. Do that only if the"
-                            + " missing ones never belonged to a cluster: else there will be two");
+            reason.append(". A majority is up, ").append(free).append(" of ").append(listed)
+                    .append(": to create the cluster without the others, restart one of the running masters with" + " -raftBootstrap. Only do this if the missing masters never belonged to a cluster;" + " otherwise there will be two clusters");
         }
         return reason.toString();
     }

@@ -99,7 +99,7 @@ final class BootstrapVote {
         lock.lock();
         try {
             latestResponses = List.copyOf(answers.values());
-            if (!status.equals(asked)) return new Step.Wait("the founder that it endorsed meanwhile");
+            if (!status.equals(asked)) return new Step.Wait("this master has just endorsed a founder");
             Step step = BootstrapDecision.next(asked, answers);
             execute(step);
             return step;

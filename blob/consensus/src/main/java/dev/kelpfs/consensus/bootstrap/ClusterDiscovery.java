@@ -60,7 +60,7 @@ public final class ClusterDiscovery {
     private final Ticker ticker;
     /** By HTTP address: the masters in {@code -peers}, and the members that other masters reported. */
     private final Map<String, ServerAddress> masters = new ConcurrentHashMap<>();
-    private volatile String waitsFor = "the other masters to answer";
+    private volatile String waitsFor = "the other masters have not responded yet";
     private volatile boolean needsAdministrator;
     /** The cluster id of a volume server that looks for its leader here; empty if there was none. */
     private volatile String clusterInUse = "";
@@ -116,7 +116,7 @@ public final class ClusterDiscovery {
         } catch (IllegalArgumentException unreadable) {
             LOG.warn("A master sent an invalid status: {}", unreadable.getMessage());
         } catch (IOException failed) {
-            LOG.error("{} could not be endorsed to create the cluster", other.getSelf().getAddress(), failed);
+            LOG.error("Failed to endorse {} as the cluster founder", other.getSelf().getAddress(), failed);
         }
         return introduction();
     }
@@ -168,20 +168,18 @@ public final class ClusterDiscovery {
                     TimeUnit.NANOSECONDS.sleep(PAUSE.toNanos());
                 }
                 case Step.AskSingle(var single) -> {
-                    waitFor(single.http() + " to become the first of several masters; " + ask(single).getRefusal());
+                    waitFor(single.http() + " has not yet converted to a multi-master cluster; " + ask(single).getRefusal());
                     TimeUnit.NANOSECONDS.sleep(PAUSE.toNanos());
                 }
-                case Step.Propose _, Step.Drop _ -> waitFor("the other masters to agree on which one creates the cluster");
-                case Step.Found _, Step.Belong _, Step.AskLeader _ -> waitsFor = "the masters to elect a leader";
+                case Step.Propose _, Step.Drop _ -> waitFor("the masters have not yet agreed on which one creates the cluster");
+                case Step.Found _, Step.Belong _, Step.AskLeader _ -> waitsFor = "the masters have not elected a leader yet";
             }
         }
         return vote.identity();
     }
 
     private String volumeServerHint() {
-        return clusterInUse.isEmpty() ? "" : ". But a volume server belongs to cluster " + clusterInUse
-                + ", which this master does not know: start the"
-                + " masters that have it. Until all of -peers answer, no new one is founded, also not by -raftBootstrap";
+        return clusterInUse.isEmpty() ? "" : ". However, a volume server belongs to cluster " + clusterInUse + ", which this master does not know; start that cluster's masters. No new cluster is created until" + " all masters in -peers respond, even with -raftBootstrap";
     }
 
     /**
@@ -197,13 +195,13 @@ public final class ClusterDiscovery {
                     JoinResponse answer = ask(leader);
                     needsAdministrator = answer.getNeedsAPerson();
                     String refusal = answer.getRefusal();
-                    waitFor(refusal.isEmpty() ? "leader " + leader.http() + " to bring this master up to date" : refusal);
+                    waitFor(refusal.isEmpty() ? "leader " + leader.http() + " is bringing this master up to date" : refusal);
                 }
-                case Step.Belong _ -> waitFor("the leader to send the log");
+                case Step.Belong _ -> waitFor("the leader has not sent the log yet");
                 case Step.Propose _, Step.Drop _, Step.Found _ ->
-                        waitFor("the cluster that this master asked to be taken into; nobody knows it any more");
+                        waitFor("no master knows the cluster that this master requested to join");
                 case Step.Wait(var reason) -> waitFor(reason);
-                case Step.AskSingle(var single) -> waitFor(single.http() + " to become the first of several masters");
+                case Step.AskSingle(var single) -> waitFor(single.http() + " has not yet converted to a multi-master cluster");
             }
             TimeUnit.NANOSECONDS.sleep((needsAdministrator ? ADMINISTRATOR_PAUSE : PAUSE).toNanos());
         }
@@ -262,7 +260,7 @@ public final class ClusterDiscovery {
             return stub(leader, JOIN_LIMIT).join(request.build());
         } catch (StatusRuntimeException failed) {
             return JoinResponse.newBuilder()
-                    .setRefusal("leader " + leader.http() + " did not take this master in: " + GrpcStatusText.of(failed.getStatus()))
+                    .setRefusal("leader " + leader.http() + " did not admit this master: " + GrpcStatusText.of(failed.getStatus()))
                             .build();
         }
     }

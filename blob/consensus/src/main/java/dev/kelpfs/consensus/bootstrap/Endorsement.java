@@ -46,7 +46,7 @@ public record Endorsement(MasterMember founder, UUID group) {
         if (!disk.exists(file)) return Optional.empty();
         try {
             FoundingEndorsement message = FoundingEndorsement.parseFrom(
-                    ChecksummedFile.read(disk, file, MAGIC, "the endorsement of a founding by a Kelp master"));
+                    ChecksummedFile.read(disk, file, MAGIC, "a Kelp master's bootstrap endorsement"));
             return Optional.of(of(message));
         } catch (InvalidProtocolBufferException | IllegalArgumentException unreadable) {
             throw new CorruptStateException(file, BODY_OFFSET, String.valueOf(unreadable.getMessage()));
@@ -69,8 +69,7 @@ public record Endorsement(MasterMember founder, UUID group) {
     /** @throws IllegalArgumentException if an id cannot be read, or a newer release wrote it */
     static Endorsement of(FoundingEndorsement message) {
         if (message.getVersion() != VERSION) {
-            throw new IllegalArgumentException("the endorsement has version " + message.getVersion() + ", this release knows " + VERSION
-                    + "; start the release that wrote it, or a newer one");
+            throw new IllegalArgumentException("the endorsement has version " + message.getVersion() + ", but this release supports " + VERSION + "; run the release that wrote it, or a newer one");
         }
         return new Endorsement(MasterMember.of(message.getFounder()), UUID.fromString(message.getGroupId()));
     }
@@ -86,8 +85,6 @@ public record Endorsement(MasterMember founder, UUID group) {
      * @param endorser the master that gave the endorsement
      */
     public String revocationInstructions(ServerAddress endorser) {
-        return "If " + founder.address().http() + " is lost for good and founded nothing, stop " + endorser.http() + ", remove m"
-                + endorser.httpPort() + "/kelp/" + FILE + " in its -mdir and start it again; if " + founder.address().http()
-                + " did found a cluster, that makes a second one";
+        return "If " + founder.address().http() + " is permanently lost and never created a cluster, stop " + endorser.http() + ", remove m" + endorser.httpPort() + "/kelp/" + FILE + " from its -mdir and restart it; if " + founder.address().http() + " did create a cluster, this will result in two";
     }
 }

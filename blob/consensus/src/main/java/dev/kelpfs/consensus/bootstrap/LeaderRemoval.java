@@ -46,15 +46,14 @@ final class LeaderRemoval {
                 // The response to an earlier request may have been lost.
                 if (isGone(leader, removed)) return;
                 if (ticker.since(start).compareTo(LIMIT) > 0) {
-                    throw new IOException(leader.http() + " leads now, but did not remove " + removed.http() + ": "
-                            + GrpcStatusText.of(refused.getStatus()) + "; run the command again", refused);
+                    throw new IOException(leader.http() + " is now the leader, but failed to remove " + removed.http() + ": " + GrpcStatusText.of(refused.getStatus()) + "; run the command again", refused);
                 }
             }
             try {
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
             } catch (InterruptedException stopping) {
                 Thread.currentThread().interrupt();
-                throw new InterruptedIOException("interrupted while " + leader.http() + " removed " + removed.http());
+                throw new InterruptedIOException("interrupted while " + leader.http() + " was removing " + removed.http());
             }
         }
     }

@@ -58,7 +58,7 @@ public final class LeaderWatchStreams implements AutoCloseable {
     void add(ServerCallStreamObserver<LeaderView> stream) {
         if (open.size() >= MAX_STREAMS) {
             stream.onError(Status.RESOURCE_EXHAUSTED
-                    .withDescription(MAX_STREAMS + " streams watch this master already").asRuntimeException());
+                    .withDescription("too many leader watch streams on this master (limit " + MAX_STREAMS + ")").asRuntimeException());
             return;
         }
         stream.setOnCancelHandler(() -> open.remove(stream));
@@ -76,7 +76,7 @@ public final class LeaderWatchStreams implements AutoCloseable {
         } catch (InterruptedException closed) {
             for (ServerCallStreamObserver<LeaderView> stream : open) {
                 if (stream.isCancelled()) continue;
-                stream.onError(Status.UNAVAILABLE.withDescription("this master is stopping").asRuntimeException());
+                stream.onError(Status.UNAVAILABLE.withDescription("this master is shutting down").asRuntimeException());
             }
         }
     }

@@ -90,7 +90,7 @@ public final class MastersService extends MastersImplBase {
             answer.onError(ErrorCode.of(refused).asException(Status.FAILED_PRECONDITION.withDescription(refused.getMessage())));
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            answer.onError(Status.UNAVAILABLE.withDescription("this master is stopping").asRuntimeException());
+            answer.onError(Status.UNAVAILABLE.withDescription("this master is shutting down").asRuntimeException());
         }
     }
 
@@ -107,7 +107,7 @@ public final class MastersService extends MastersImplBase {
             outcome = admission.apply(
                     MasterMember.of(request.getSelf()), request.getPeersList().stream().map(ServerAddress::parse).toList());
         } catch (IllegalArgumentException unreadable) {
-            outcome = JoinResponse.newBuilder().setRefusal("the request cannot be read: " + unreadable.getMessage()).build();
+            outcome = JoinResponse.newBuilder().setRefusal("malformed join request: " + unreadable.getMessage()).build();
         }
         answer.onNext(outcome);
         answer.onCompleted();

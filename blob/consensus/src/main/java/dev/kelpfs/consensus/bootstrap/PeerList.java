@@ -27,9 +27,7 @@ public final class PeerList {
             if (peer.isSameServer(self)) continue;
             boolean sameHost = peer.httpPort() == self.httpPort() && resolver.apply(peer.host()).stream().anyMatch(own::contains);
             if (sameHost) {
-                throw new IllegalArgumentException("-peers names " + peer.http() + ", which is this master under another name:"
-                        + " it calls itself " + self.http() + ". Write " + self.http() + " in -peers of all masters, or start this one"
-                        + " with -ip=" + peer.host());
+                throw new IllegalArgumentException("-peers contains " + peer.http() + ", which is an alias of this master, " + self.http() + "; use " + self.http() + " in -peers on all masters, or start this one with -ip=" + peer.host());
             }
             all.add(peer);
         }

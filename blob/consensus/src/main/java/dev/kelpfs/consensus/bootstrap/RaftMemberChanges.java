@@ -38,7 +38,7 @@ public final class RaftMemberChanges implements MemberChanges {
 
     @Override
     public void add(ServerAddress address) throws IOException, InterruptedException {
-        CommitWaiter.now(log.get(), StateCommands.masterAdded(address), address.http() + " could not be added");
+        CommitWaiter.now(log.get(), StateCommands.masterAdded(address), "failed to add " + address.http());
         long start = ticker.nanos();
         admission.allow(address);
         try {
@@ -58,15 +58,15 @@ public final class RaftMemberChanges implements MemberChanges {
     public void remove(ServerAddress address) throws IOException {
         List<MasterMember> before = log.get().members();
         List<MasterMember> removed = find(address);
-        if (removed.isEmpty()) throw new IOException(address.http() + " is no member; members are " + addresses(before));
-        if (before.size() == 1) throw new IOException(address.http() + " is the only member; a cluster without masters forgets everything");
+        if (removed.isEmpty()) throw new IOException(address.http() + " is not a member; members are " + addresses(before));
+        if (before.size() == 1) throw new IOException(address.http() + " is the only member; removing it would lose all cluster state");
         if (address.isSameServer(self)) {
             leaderRemoval.ask(transfer(), self);
             return;
         }
         // Commits the removal first, so that the master cannot rejoin by itself in between. If only this step succeeds, the
         // master remains a member.
-        CommitWaiter.now(log.get(), StateCommands.masterRemoved(removed.getFirst().address()), address.http() + " could not be removed");
+        CommitWaiter.now(log.get(), StateCommands.masterRemoved(removed.getFirst().address()), "failed to remove " + address.http());
         List<MasterMember> after = new ArrayList<>(before);
         after.removeAll(removed);
         log.get().membership().change(before, after);
@@ -76,7 +76,7 @@ public final class RaftMemberChanges implements MemberChanges {
     public ServerAddress transferTo(ServerAddress address) throws IOException {
         List<MasterMember> next = find(address);
         if (next.isEmpty()) {
-            throw new IOException(address.http() + " is no member; members are " + addresses(log.get().members()));
+            throw new IOException(address.http() + " is not a member; members are " + addresses(log.get().members()));
         }
         if (address.isSameServer(self)) return self;
         log.get().membership().transferTo(next.getFirst(), TRANSFER_LIMIT);
@@ -86,7 +86,7 @@ public final class RaftMemberChanges implements MemberChanges {
     @Override
     public ServerAddress transfer() throws IOException {
         List<MasterMember> others = log.get().others();
-        if (others.isEmpty()) throw new IOException("no other member responds, so none can become leader");
+        if (others.isEmpty()) throw new IOException("no other member is responding, so none can become leader");
         return transferTo(others.getFirst().address());
     }
 

@@ -40,7 +40,7 @@ public final class StandaloneToRaftMigration {
             CommitWaiter.now(log, command, "the state of this standalone master could not be converted to a Raft log");
         }
         if (!StateReplay.isSame(state, log.read(MasterState::snapshot))) {
-            throw new IOException("the state of this single master is another one in the log for several; nothing was changed");
+            throw new IOException("the state in the new Raft log does not match this standalone master's state;" + " nothing was changed");
         }
     }
 
@@ -52,10 +52,10 @@ public final class StandaloneToRaftMigration {
         try {
             leads.get(ELECTION_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException never) {
-            throw new IOException("a cluster of this master alone has no leader after " + ELECTION_LIMIT.toSeconds() + " s", never);
+            throw new IOException("the single-member Raft cluster has no leader after " + ELECTION_LIMIT.toSeconds() + " s", never);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while this master began to lead a cluster of one");
+            throw new InterruptedIOException("interrupted while waiting to become leader of the single-member cluster");
         }
     }
 
@@ -72,13 +72,10 @@ public final class StandaloneToRaftMigration {
                     .withDeadlineAfter(RESPONSE_LIMIT.toMillis(), TimeUnit.MILLISECONDS)
                     .introduce(Introduction.getDefaultInstance());
             if (introduction.getHasState() && !introduction.getClusterId().equals(clusterId)) {
-                throw new IOException(newcomer.http() + " belongs to cluster " + introduction.getClusterId() + ", this master to "
-                        + clusterId
-                        + "; only a master with an empty directory can be added");
+                throw new IOException(newcomer.http() + " belongs to cluster " + introduction.getClusterId() + ", but this master belongs to " + clusterId + "; only a master with an empty directory can be added");
             }
         } catch (StatusRuntimeException noAnswer) {
-            throw new IOException("no master answers at " + newcomer.grpc() + " within " + RESPONSE_LIMIT.toSeconds() + " s; start one"
-                    + " there with -peers=" + self.http() + "," + newcomer.http() + " and an empty directory, then add it again", noAnswer);
+            throw new IOException("no master responded at " + newcomer.grpc() + " within " + RESPONSE_LIMIT.toSeconds() + " s; start one there with -peers=" + self.http() + "," + newcomer.http() + " and an empty directory, then add it again", noAnswer);
         }
     }
 }

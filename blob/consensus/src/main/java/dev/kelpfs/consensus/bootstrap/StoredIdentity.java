@@ -77,10 +77,9 @@ public record StoredIdentity(String incarnation, Optional<Cluster> cluster) {
 
     private static StoredIdentity read(Disk disk, Path file) throws IOException {
         try {
-            MasterIdentity message = MasterIdentity.parseFrom(ChecksummedFile.read(disk, file, MAGIC, "the identity of a Kelp master"));
+            MasterIdentity message = MasterIdentity.parseFrom(ChecksummedFile.read(disk, file, MAGIC, "a Kelp master's identity"));
             if (message.getVersion() != VERSION) {
-                throw new IOException(file + " has version " + message.getVersion() + ", this release knows " + VERSION
-                        + "; start the release that wrote it, or a newer one");
+                throw new IOException(file + " has version " + message.getVersion() + ", but this release supports " + VERSION + "; run the release that wrote it, or a newer one");
             }
             if (message.getGroupId().isEmpty()) return new StoredIdentity(message.getIncarnation(), Optional.empty());
             return new StoredIdentity(message.getIncarnation(), Optional.of(new Cluster(

@@ -19,7 +19,7 @@ public final class ClusterBootstrap {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterBootstrap.class);
     /** Volume ids that SeaweedFS may have given out after its last snapshot. */
     private static final int UNSEEN_VOLUME_IDS = 1000;
-    private static final String FAILURE = "the cluster could not be created";
+    private static final String FAILURE = "failed to create the cluster";
 
     private ClusterBootstrap() {}
 
@@ -47,7 +47,7 @@ public final class ClusterBootstrap {
         // steps.
         if (highest > 0) {
             CommitWaiter.now(log, StateCommands.reserveVolumeIds(UNSEEN_VOLUME_IDS, highest), FAILURE);
-            LOG.info("Imported the state of SeaweedFS's master: cluster {}, new volume ids start above {}",
+            LOG.info("Imported the SeaweedFS master state: cluster {}, new volume ids start above {}",
                     clusterId, highest + UNSEEN_VOLUME_IDS);
         }
         CommitWaiter.now(log, StateCommands.foundCluster(clusterId), FAILURE);

@@ -47,7 +47,7 @@ public final class PendingLog implements StateLog {
     public CompletableFuture<ApplyResult> propose(MasterCommand command) {
         StateLog log = delegate;
         return log != null ? log.propose(command)
-                : CompletableFuture.failedFuture(new NotCommittedException("this master belongs to no cluster yet"));
+                : CompletableFuture.failedFuture(new NotCommittedException("this master does not belong to a cluster yet"));
     }
 
     @Override

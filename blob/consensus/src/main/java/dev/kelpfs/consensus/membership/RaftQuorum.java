@@ -153,7 +153,7 @@ final class RaftQuorum implements MasterQuorum {
         try {
             LocalLog.delete(disk, setting.directory());
         } catch (IOException left) {
-            LOG.warn("The old log of the standalone master is obsolete, but could not be deleted; the next start deletes it", left);
+            LOG.warn("Failed to delete the obsolete standalone master log; the next start will delete it", left);
         }
         useLog(opened);
     }
@@ -214,9 +214,7 @@ final class RaftQuorum implements MasterQuorum {
         if (found.equals(foreignMasters)) return;
         foreignMasters = found;
         if (found.isEmpty()) return;
-        LOG.warn("These masters belong to another cluster than this one, which belongs to {}: {}. Clusters are never merged"
-                + " automatically. Remove them from -peers; or choose the cluster to keep, move the volume servers there, delete the"
-                + " state of the other masters, and restart them",
+        LOG.warn("This master belongs to cluster {}, but these peers belong to a different one: {}. Clusters are" + " never merged automatically. Remove them from -peers;" + " or choose the cluster to keep, move the volume servers there, delete the state of the other" + " masters, and restart them",
                 log.read(MasterState::clusterId), found);
     }
 
@@ -271,7 +269,7 @@ final class RaftQuorum implements MasterQuorum {
             tailWasCut = false;
             return new Inheritance(false, cut);
         }
-        if (cluster.clusterId().isEmpty()) throw new IOException("the cluster has no id, and this master was not among its founders");
+        if (cluster.clusterId().isEmpty()) throw new IOException("the cluster has no id, and this master is not a founding member");
         return new Inheritance(ClusterBootstrap.found(log, cluster.clusterId(), cluster.referenceVolumeId()), false);
     }
 
@@ -312,7 +310,7 @@ final class RaftQuorum implements MasterQuorum {
     public JoinResponse admit(MasterMember newcomer, List<ServerAddress> peers) {
         RaftLog opened = raft;
         return opened != null ? admission.admit(opened, newcomer, peers)
-                : JoinResponse.newBuilder().setRefusal(setting.address().http() + " belongs to no cluster yet").build();
+                : JoinResponse.newBuilder().setRefusal(setting.address().http() + " does not belong to a cluster yet").build();
     }
 
     @Override
@@ -322,7 +320,7 @@ final class RaftQuorum implements MasterQuorum {
 
     private RaftLog opened() {
         RaftLog opened = raft;
-        if (opened == null) throw new IllegalStateException(setting.address().http() + " belongs to no cluster yet");
+        if (opened == null) throw new IllegalStateException(setting.address().http() + " does not belong to a cluster yet");
         return opened;
     }
 
@@ -337,7 +335,7 @@ final class RaftQuorum implements MasterQuorum {
     public String waitReason() {
         if (!failure.isEmpty()) return failure;
         if (!takesPart()) return discovery.waitReason();
-        return foreignMasters.isEmpty() ? "" : "a person: -peers names masters of another cluster, " + foreignMasters;
+        return foreignMasters.isEmpty() ? "" : "operator action required: -peers lists masters of another cluster, " + foreignMasters;
     }
 
     private boolean takesPart() {
@@ -363,7 +361,7 @@ final class RaftQuorum implements MasterQuorum {
             searchThread.join();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while the consensus was closed");
+            throw new InterruptedIOException("interrupted while closing the Raft quorum");
         }
         try (lock) {
             log.close();

@@ -65,9 +65,7 @@ final class StandaloneQuorum implements MasterQuorum {
     static StandaloneQuorum open(QuorumSetting setting) throws IOException {
         Optional<Endorsement> promised = Endorsement.read(setting.disk(), setting.directory());
         if (promised.isPresent()) {
-            throw new IOException(setting.directory() + " has endorsed " + promised.get().founder().address().http()
-                    + " as the founder of a cluster, so this master cannot be one of its own; start it with -peers that name both. "
-                    + promised.get().revocationInstructions(setting.address()));
+            throw new IOException(setting.directory() + " has endorsed " + promised.get().founder().address().http() + " as the founder of a cluster, so this master cannot run standalone;" + " start it with -peers listing both. " + promised.get().revocationInstructions(setting.address()));
         }
         Path parent = Objects.requireNonNull(setting.directory().getParent());
         LocalLog log = openLog(setting);
@@ -102,8 +100,7 @@ final class StandaloneQuorum implements MasterQuorum {
         } catch (IOException | RuntimeException failed) {
             if (StoredIdentity.isClusterMember(setting.disk(), setting.directory())) {
                 // After a restart, commands that the local log took from now on would be missing.
-                throw new IOException("this master may be the first of several already, or still the single one: the disk failed in the"
-                        + " last step. It commits nothing more; repair the disk and restart it", failed);
+                throw new IOException("the disk failed in the last step of the Raft migration, so this master may be either" + " standalone or a Raft member; it will commit nothing further;" + " repair the disk and restart it", failed);
             }
             localLog = openLog(setting);
             log.setLog(localLog);
@@ -153,12 +150,12 @@ final class StandaloneQuorum implements MasterQuorum {
         RaftQuorum raft = raftQuorum;
         if (raft != null) return raft.admit(newcomer, peers);
         if (AutomaticAdmission.isOneOfSeveral(newcomer.address(), peers, members())) {
-            LOG.info("Master {} was started with the -peers {}: this single master becomes the first member of their cluster",
+            LOG.info("Master {} was started with -peers {}; converting this standalone master into the first member" + " of that cluster",
                     newcomer.address().http(), peers.stream().map(ServerAddress::http).toList());
             return migrateFor(newcomer);
         }
         return JoinResponse.newBuilder()
-                .setRefusal(setting.address().http() + " is a single master; " + BootstrapDecision.joinInstructions(newcomer.address()))
+                .setRefusal(setting.address().http() + " is a standalone master; " + BootstrapDecision.joinInstructions(newcomer.address()))
                 .setNeedsAPerson(true).build();
     }
 
@@ -166,9 +163,9 @@ final class StandaloneQuorum implements MasterQuorum {
     private JoinResponse migrateFor(MasterMember newcomer) {
         try {
             migrateToRaft();
-            return JoinResponse.newBuilder().setRefusal(setting.address().http() + " has just become the first of several masters").build();
+            return JoinResponse.newBuilder().setRefusal(setting.address().http() + " has just converted to a multi-master cluster").build();
         } catch (IOException failed) {
-            LOG.error("Master {} cannot join: this single master could not become the first member of a cluster",
+            LOG.error("Master {} cannot join: failed to convert this standalone master to a Raft cluster",
                     newcomer.address().http(), failed);
             return JoinResponse.newBuilder().setRefusal(String.valueOf(failed.getMessage())).build();
         }
@@ -182,7 +179,7 @@ final class StandaloneQuorum implements MasterQuorum {
     private final class Changes implements MemberChanges {
         @Override
         public void add(ServerAddress newcomer) throws IOException, InterruptedException {
-            if (newcomer.isSameServer(setting.address())) throw new IOException(newcomer.http() + " is this master itself");
+            if (newcomer.isSameServer(setting.address())) throw new IOException(newcomer.http() + " is this master's own address");
             if (raftQuorum == null) StandaloneToRaftMigration.check(setting.channels(), newcomer, setting.address(),
                     log.read(MasterState::clusterId));
             migrateToRaft().changes().add(newcomer);
@@ -190,7 +187,7 @@ final class StandaloneQuorum implements MasterQuorum {
 
         @Override
         public void remove(ServerAddress member) throws IOException {
-            requireRaft("the only master cannot be taken out; a cluster without masters forgets everything").remove(member);
+            requireRaft("the only master cannot be removed; all cluster state would be lost").remove(member);
         }
 
         @Override
@@ -203,7 +200,7 @@ final class StandaloneQuorum implements MasterQuorum {
             return requireRaft(NO_OTHER).transfer();
         }
 
-        private static final String NO_OTHER = "this is the only master, so no other can lead; cluster.raft.add lets one in";
+        private static final String NO_OTHER = "this is the only master, so leadership cannot be transferred; add another with cluster.raft.add";
 
         private MemberChanges requireRaft(String defaultValue) throws IOException {
             RaftQuorum raft = raftQuorum;

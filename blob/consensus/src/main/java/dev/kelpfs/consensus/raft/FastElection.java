@@ -48,7 +48,7 @@ final class FastElection {
             Thread.sleep(TURN.toMillis() * turn);
             DivisionInfo info = division.getInfo();
             if (info.getCurrentTerm() != lost.term() || !lost.leader().equals(info.getLeaderId())) return;
-            LOG.info("The process of the leader {} has ended; starting an election", MasterMember.of(lost.leader()).address());
+            LOG.info("Leader {} has exited; starting an election", MasterMember.of(lost.leader()).address());
             startElection(lost.leader());
         } catch (IOException | RuntimeException refused) {
             LOG.info("No early election, waiting for the election timeout: {}", refused.getMessage());

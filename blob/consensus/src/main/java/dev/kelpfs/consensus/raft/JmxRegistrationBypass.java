@@ -42,7 +42,7 @@ public final class JmxRegistrationBypass extends MBeanServerBuilder {
     public MBeanServer newMBeanServer(String defaultDomain, MBeanServer outer, MBeanServerDelegate delegate) {
         boolean forConsensus = StackWalker.getInstance()
                 .walk(callers -> callers.anyMatch(caller -> caller.getClassName().startsWith(CONSENSUS)));
-        if (forConsensus) throw new IllegalStateException("Raft has no metrics in JMX that are not in /cluster/status");
+        if (forConsensus) throw new IllegalStateException("JMX is disabled for Raft; its metrics are available at /cluster/status");
         return super.newMBeanServer(defaultDomain, outer, delegate);
     }
 }

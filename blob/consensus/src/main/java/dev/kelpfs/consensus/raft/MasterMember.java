@@ -18,7 +18,7 @@ public record MasterMember(ServerAddress address, String incarnation) {
 
     public MasterMember {
         if (incarnation.isEmpty() || incarnation.indexOf(SEPARATOR) >= 0) {
-            throw new IllegalArgumentException("an incarnation is a text without slash, got \"" + incarnation + "\"");
+            throw new IllegalArgumentException("incarnation must be non-empty and contain no slash, got \"" + incarnation + "\"");
         }
     }
 
@@ -30,7 +30,7 @@ public record MasterMember(ServerAddress address, String incarnation) {
     static MasterMember of(RaftPeerId id) {
         String text = id.toString();
         int separator = text.lastIndexOf(SEPARATOR);
-        if (separator < 0) throw new IllegalArgumentException("no id of a master: " + text);
+        if (separator < 0) throw new IllegalArgumentException("invalid master id: " + text);
         return new MasterMember(ServerAddress.parse(text.substring(0, separator).replace(FOR_COLON, ':')), text.substring(separator + 1));
     }
 

@@ -97,7 +97,7 @@ final class MasterStateMachine extends BaseStateMachine {
     /** The result of the command that a reply belongs to. */
     static ApplyResult applied(Message reply) {
         if (reply instanceof AppliedMessage(var applied)) return applied;
-        throw new IllegalStateException("the log answered with something else than the state machine gave: " + reply);
+        throw new IllegalStateException("the log returned a reply that did not come from the state machine: " + reply);
     }
 
     @Override
@@ -157,7 +157,7 @@ final class MasterStateMachine extends BaseStateMachine {
                 guard.unlock();
             }
         } catch (InvalidProtocolBufferException unreadable) {
-            return fail("entry " + entry.getIndex() + " of the log is no command: " + unreadable.getMessage(), unreadable);
+            return fail("log entry " + entry.getIndex() + " is not a valid command: " + unreadable.getMessage(), unreadable);
         } catch (IOException newer) {
             return fail(String.valueOf(newer.getMessage()), newer);
         }
@@ -179,7 +179,7 @@ final class MasterStateMachine extends BaseStateMachine {
     /** The library calls this after every entry once enough have come since the last snapshot, see {@link RaftProperties}. */
     @Override
     public long takeSnapshot() throws IOException {
-        if (applyFailed) throw new IOException("an entry of the log could not be applied");
+        if (applyFailed) throw new IOException("a log entry could not be applied");
         TermIndex last = getLastAppliedTermIndex();
         SingleFileSnapshotInfo before = latestSnapshot;
         if (before != null && !isDue(last.getIndex() - before.getIndex(), before.getFile().getFileSize())) return NO_SNAPSHOT;
@@ -208,6 +208,6 @@ final class MasterStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
-        onFailure.accept("the log cannot be written: " + cause);
+        onFailure.accept("failed to write the log: " + cause);
     }
 }

@@ -83,16 +83,15 @@ public final class Membership {
                 if (pauseMillis == LONGEST_EMPTY_ENTRY_PAUSE.toMillis()) continue;
                 pauseMillis = Math.min(2 * pauseMillis, LONGEST_EMPTY_ENTRY_PAUSE.toMillis());
                 if (pauseMillis < LONGEST_EMPTY_ENTRY_PAUSE.toMillis()) continue;
-                LOG.info("The membership change takes long; if it does not finish, check whether a majority of the masters is up");
+                LOG.info("The membership change is taking a long time; if it does not finish, check that a majority" + " of the masters is up");
             }
-            throw new IOException("the members did not change within a minute, and may still do so; a majority of the masters must be up;"
-                    + " cluster.raft.ps shows the members");
+            throw new IOException("the membership change did not complete within a minute, but may still do so;" + " make sure that a majority of the masters is up, and check the members with cluster.raft.ps");
         } catch (ExecutionException failed) {
             Throwable cause = Objects.requireNonNullElse(failed.getCause(), failed);
             throw new IOException(String.valueOf(cause.getMessage()), cause);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while the members changed");
+            throw new InterruptedIOException("interrupted during a membership change");
         }
     }
 
@@ -124,7 +123,7 @@ public final class Membership {
                 Thread.sleep(PAUSE.toMillis());
             } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
-                throw new InterruptedIOException("interrupted while another master was to lead");
+                throw new InterruptedIOException("interrupted during a leadership transfer");
             }
         }
     }
@@ -133,7 +132,7 @@ public final class Membership {
         try {
             return division.getRaftLog().getNextIndex();
         } catch (IllegalStateException closed) {
-            throw new IOException("the log of this master is closed", closed);
+            throw new IOException("this master's log is closed", closed);
         }
     }
 
@@ -144,6 +143,6 @@ public final class Membership {
     private static void check(RaftClientReply reply) throws IOException {
         if (reply.isSuccess()) return;
         RaftException reason = reply.getException();
-        throw new IOException(reason == null ? "the masters did not agree" : String.valueOf(reason.getMessage()), reason);
+        throw new IOException(reason == null ? "the masters rejected the change" : String.valueOf(reason.getMessage()), reason);
     }
 }

@@ -171,7 +171,7 @@ public final class RaftLog implements StateLog {
                 propose(StateCommands.changeRegistry(ChangeRegistry.getDefaultInstance())).exceptionally(_ -> null).join();
             }
         } catch (IllegalAccessException | RuntimeException hiddenOrClosed) {
-            LOG.debug("Warming up the Raft log failed", hiddenOrClosed);
+            LOG.debug("Raft log warm-up failed", hiddenOrClosed);
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
         }
@@ -286,7 +286,7 @@ public final class RaftLog implements StateLog {
     }
 
     private void fail(String reason) {
-        LOG.error("This master no longer takes part in Raft: {}", reason);
+        LOG.error("This master has stopped participating in Raft: {}", reason);
         failure = reason;
         schedulePoll();
     }
@@ -342,7 +342,7 @@ public final class RaftLog implements StateLog {
     private Leadership current() {
         DivisionInfo info = division.getInfo();
         long term = info.getCurrentTerm();
-        if (failure.isEmpty() && !info.isAlive()) failure = "its log was closed after a failure; the lines above say why";
+        if (failure.isEmpty() && !info.isAlive()) failure = "its log was closed after a failure; see the preceding log lines for the cause";
         if (!failure.isEmpty()) return new Leadership.Failed(term, failure);
         if (info.isLeader()) {
             // A leader that has not applied all entries of earlier terms yet has an outdated state.
@@ -372,7 +372,7 @@ public final class RaftLog implements StateLog {
         tolerance.close();
         watch.interrupt();
         warmUp.interrupt();
-        publish(new Leadership.Failed(division.getInfo().getCurrentTerm(), "this master is stopping"));
+        publish(new Leadership.Failed(division.getInfo().getCurrentTerm(), "this master is shutting down"));
         server.close();
     }
 
@@ -404,6 +404,6 @@ public final class RaftLog implements StateLog {
             }
             // Tries again if the term has changed: the chosen master lost its election then, and this one was elected again.
         } while (division.getInfo().getCurrentTerm() != term && ticker.since(startNanos).compareTo(TRANSFER_LIMIT) < 0);
-        LOG.info("No other master became leader before this one stops; {}", reason);
+        LOG.info("Failed to transfer leadership before shutdown; {}", reason);
     }
 }

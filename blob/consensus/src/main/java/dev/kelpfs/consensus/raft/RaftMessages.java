@@ -37,7 +37,7 @@ final class RaftMessages {
             case START_LEADER_ELECTION ->
                 server.startLeaderElection(StartLeaderElectionRequestProto.parseFrom(body.toByteArray()));
             case RAFT_MESSAGE_UNKNOWN, UNRECOGNIZED ->
-                throw new IOException("a message of kind " + request.getKindValue() + " is not known to this release");
+                throw new IOException("Raft message kind " + request.getKindValue() + " is not supported by this release");
         };
         return of(request.getKind(), reply);
     }
@@ -46,6 +46,6 @@ final class RaftMessages {
     private static void requireNames(SnapshotChunkProto part) throws IOException {
         boolean isPlain = part.getRequestId().indexOf('/') < 0 && part.getFileChunksList().stream()
                 .flatMap(file -> Arrays.stream(file.getFilename().split("/", -1))).noneMatch(name -> List.of("", ".", "..").contains(name));
-        if (!isPlain) throw new IOException("a part of a snapshot has a name that no file of it can have");
+        if (!isPlain) throw new IOException("snapshot chunk has an invalid file name");
     }
 }

@@ -46,11 +46,10 @@ public record RaftSettings(
 
         public ElectionTimeout {
             if (shortest.toMillis() < MIN_MILLIS || shortest.compareTo(longest) >= 0) {
-                throw new IllegalArgumentException("an election timeout is a range above " + MIN_MILLIS + " ms, got "
-                        + shortest + " to " + longest);
+                throw new IllegalArgumentException("election timeout must be a range starting at " + MIN_MILLIS + " ms or more, got " + shortest + " to " + longest);
             }
             if (heartbeat.toMillis() < 1) {
-                throw new IllegalArgumentException("a leader calls at most once a millisecond, got a heartbeat of " + heartbeat);
+                throw new IllegalArgumentException("heartbeat interval must be at least 1 ms, got " + heartbeat);
             }
             Duration limit = Duration.ofNanos(shortest.toNanos() / CALLS);
             if (heartbeat.compareTo(limit) > 0) heartbeat = limit;

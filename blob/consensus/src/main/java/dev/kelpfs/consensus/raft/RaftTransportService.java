@@ -53,7 +53,7 @@ public final class RaftTransportService extends RaftTransportImplBase {
         try {
             threads.execute(() -> serve(server, request, answer));
         } catch (RejectedExecutionException busy) {
-            answer.onError(Status.UNAVAILABLE.withDescription("this master handles " + MAX_THREADS + " Raft messages already")
+            answer.onError(Status.UNAVAILABLE.withDescription("this master is already handling " + MAX_THREADS + " Raft messages")
                     .asRuntimeException());
         }
     }

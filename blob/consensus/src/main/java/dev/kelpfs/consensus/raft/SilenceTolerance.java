@@ -117,7 +117,7 @@ final class SilenceTolerance implements AutoCloseable {
         ElectionDelay before = Objects.requireNonNull(delay.get());
         ElectionDelay after = delay.updateAndGet(next);
         if (after.addedNanos() > before.addedNanos()) {
-            LOG.debug("Elections are delayed by {} ms, because masters are slow", after.at(ticker.nanos()).toMillis());
+            LOG.debug("Delaying elections by {} ms because masters are slow", after.at(ticker.nanos()).toMillis());
         }
     }
 
@@ -149,7 +149,7 @@ final class SilenceTolerance implements AutoCloseable {
         try {
             if (known.appendEntries(last.message).getResult() == AppendResult.NOT_LEADER && heard == last) heard = null;
         } catch (IOException | RuntimeException stopping) {
-            LOG.debug("A repeated heartbeat was refused: {}", stopping.getMessage());
+            LOG.debug("Replayed heartbeat was rejected: {}", stopping.getMessage());
         }
     }
 

@@ -52,11 +52,10 @@ public final class ChecksummedFile {
                 throw new CorruptStateException(path, 0, "this is not " + what);
             }
             if (content.getInt(8) != VERSION) {
-                throw new IOException(path + " has format " + content.getInt(8) + ", this release reads format " + VERSION
-                        + "; start the release that wrote it, or a newer one");
+                throw new IOException(path + " has format " + content.getInt(8) + ", but this release reads format " + VERSION + "; run the release that wrote it, or a newer one");
             }
             ByteBuffer body = content.slice(HEADER_BYTES, content.limit() - HEADER_BYTES);
-            if (content.getInt(12) != crc(body)) throw new CorruptStateException(path, HEADER_BYTES, "the checksum is wrong");
+            if (content.getInt(12) != crc(body)) throw new CorruptStateException(path, HEADER_BYTES, "checksum mismatch");
             return body;
         }
     }

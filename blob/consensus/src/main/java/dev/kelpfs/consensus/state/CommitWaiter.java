@@ -27,7 +27,7 @@ public final class CommitWaiter {
             throw new IOException(failure, failed);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while a change of the masters' state was committed");
+            throw new InterruptedIOException("interrupted while committing a master state change");
         }
     }
 }

@@ -5,11 +5,11 @@ import java.util.Optional;
 
 /** Whether a master responds to the leader. */
 public enum LeaderContact {
-    LEADS("leads"),
+    LEADS("leader"),
     OK("ok"),
     /** It missed five heartbeats: it has just crashed, is paused, or is hard to reach. */
     LATE("late"),
-    SILENT("does not answer"),
+    SILENT("not responding"),
     /** Only the leader knows. */
     UNKNOWN("");
 

@@ -126,8 +126,8 @@ public final class LocalLog implements StateLog {
         String refusal;
         synchronized (queue) {
             refusal = switch (leadership) {
-                case Leadership.Leading _ -> queue.offer(proposal) ? "" : QUEUE_LIMIT + " commands wait for the disk already";
-                case Leadership.Following _ -> "this master does not lead";
+                case Leadership.Leading _ -> queue.offer(proposal) ? "" : QUEUE_LIMIT + " commands are already queued for the disk";
+                case Leadership.Following _ -> "this master is not the leader";
                 case Leadership.Failed(var _, var reason) -> reason;
             };
         }
@@ -177,11 +177,10 @@ public final class LocalLog implements StateLog {
                 if (files.logBytes() > compactBytes) files.compact(state);
             }
         } catch (IOException | RuntimeException failed) {
-            LOG.error("The master's state cannot be written any more. Reserved ids can still be assigned, but nothing new is"
-                    + " committed. Repair the disk and restart the master", failed);
+            LOG.error("The master's state can no longer be written. Reserved ids can still be assigned, but nothing" + " new will be committed. Repair the disk and restart the master", failed);
             fail("the master's state cannot be written: " + failed.getMessage(), batch, failed);
         } catch (InterruptedException interrupted) {
-            fail("the writer of the master's state was interrupted", batch, interrupted);
+            fail("the master state writer was interrupted", batch, interrupted);
         }
     }
 
@@ -256,7 +255,7 @@ public final class LocalLog implements StateLog {
 
     private void stop() {
         boolean interrupted = false;
-        stopAccepting("this master is stopping", false);
+        stopAccepting("this master is shutting down", false);
         while (writer.isAlive()) {
             try {
                 // Both steps have a time limit, because the writer may have failed and stopped reading the queue.

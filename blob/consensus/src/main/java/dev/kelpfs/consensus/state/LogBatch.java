@@ -35,7 +35,7 @@ record LogBatch(long firstIndex, List<MasterCommand> commands) {
 
     LogBatch {
         commands = List.copyOf(commands);
-        if (commands.isEmpty()) throw new IllegalArgumentException("a batch holds at least one command");
+        if (commands.isEmpty()) throw new IllegalArgumentException("a batch must contain at least one command");
     }
 
     /** Encodes the batch for writing. */

@@ -96,7 +96,7 @@ final class LogFile implements Closeable {
     }
 
     private static void cutTail(DiskFile file, Path path, ByteBuffer content, int at) throws IOException {
-        if (LogBatch.anyAfter(content, at)) throw new CorruptStateException(path, at, "commands before intact ones cannot be read");
+        if (LogBatch.anyAfter(content, at)) throw new CorruptStateException(path, at, "unreadable commands are followed by intact ones");
         file.truncate(at);
         file.sync();
     }
@@ -128,12 +128,11 @@ final class LogFile implements Closeable {
 
     private static long firstIndexOf(ByteBuffer content, Path path) throws IOException {
         if (content.limit() < HEADER_BYTES || content.getLong(0) != MAGIC) {
-            throw new CorruptStateException(path, 0, "this is no log of a Kelp master");
+            throw new CorruptStateException(path, 0, "this is not a Kelp master log");
         }
-        if (content.getInt(CRC_AT) != crcOfHeader(content)) throw new CorruptStateException(path, 0, "the header's checksum is wrong");
+        if (content.getInt(CRC_AT) != crcOfHeader(content)) throw new CorruptStateException(path, 0, "header checksum mismatch");
         if (content.getInt(8) != VERSION) {
-            throw new IOException(path + " has format " + content.getInt(8) + ", this release reads format " + VERSION
-                    + "; start the release that wrote it, or a newer one");
+            throw new IOException(path + " has format " + content.getInt(8) + ", but this release reads format " + VERSION + "; run the release that wrote it, or a newer one");
         }
         return content.getLong(12);
     }
@@ -146,10 +145,10 @@ final class LogFile implements Closeable {
 
     static ByteBuffer readAll(DiskFile file, Path path) throws IOException {
         long size = file.size();
-        if (size > MAX_BYTES) throw new CorruptStateException(path, MAX_BYTES, "it is " + size + " bytes long, longer than ever written");
+        if (size > MAX_BYTES) throw new CorruptStateException(path, MAX_BYTES, "its size of " + size + " bytes exceeds the maximum ever written");
         ByteBuffer content = ByteBuffer.allocate((int) size);
         while (content.hasRemaining()) {
-            if (file.read(content, content.position()) < 0) throw new CorruptStateException(path, content.position(), "it ends too early");
+            if (file.read(content, content.position()) < 0) throw new CorruptStateException(path, content.position(), "unexpected end of file");
         }
         return content.flip();
     }

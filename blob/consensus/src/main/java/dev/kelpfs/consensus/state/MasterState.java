@@ -90,7 +90,7 @@ public final class MasterState {
             case CHANGE_MASTERS -> change(command.getChangeMasters());
             case INSTRUCT_REPAIRS -> instruct(command.getInstructRepairs());
             // Newer releases add new kinds of changes under a higher version only, so this command is empty.
-            case CHANGE_NOT_SET -> new ApplyResult.Refused("the command changes nothing");
+            case CHANGE_NOT_SET -> new ApplyResult.Refused("the command is empty");
         };
         appliedIndex = index;
         return applied;
@@ -155,26 +155,26 @@ public final class MasterState {
     }
 
     private ApplyResult found(String requested) {
-        if (requested.isEmpty()) return new ApplyResult.Refused("a cluster needs an id");
+        if (requested.isEmpty()) return new ApplyResult.Refused("cluster id must not be empty");
         if (clusterId.isEmpty()) clusterId = requested;
         return new ApplyResult.Founded(clusterId);
     }
 
     private ApplyResult reserve(ReserveKeys requested) {
         long count = requested.getCount();
-        if (count <= 0) return new ApplyResult.Refused("keys are reserved in positive numbers, not " + Long.toUnsignedString(count));
-        if (requested.getFloor() < 0) return new ApplyResult.Refused("no key above 2^63 is given out");
+        if (count <= 0) return new ApplyResult.Refused("key count must be positive, got " + Long.toUnsignedString(count));
+        if (requested.getFloor() < 0) return new ApplyResult.Refused("keys above 2^63 cannot be allocated");
         long base = Math.max(highestKey, requested.getFloor());
-        if (base > LARGEST_KEY - count) return new ApplyResult.Refused("no " + count + " keys are left above " + base);
+        if (base > LARGEST_KEY - count) return new ApplyResult.Refused("cannot reserve " + count + " keys above " + base + ": the key space is exhausted");
         highestKey = base + count;
         return new ApplyResult.KeysReserved(base + 1, count);
     }
 
     private ApplyResult reserve(ReserveVolumeIds requested) {
         int count = requested.getCount();
-        if (count <= 0) return new ApplyResult.Refused("volume ids are reserved in positive numbers, not " + count);
+        if (count <= 0) return new ApplyResult.Refused("volume id count must be positive, got " + count);
         long base = Math.max(highestVolumeId, Integer.toUnsignedLong(requested.getFloor()));
-        if (base + count > LARGEST_VOLUME_ID) return new ApplyResult.Refused("no " + count + " volume ids are left above " + base);
+        if (base + count > LARGEST_VOLUME_ID) return new ApplyResult.Refused("cannot reserve " + count + " volume ids above " + base + ": the id space is exhausted");
         highestVolumeId = base + count;
         return new ApplyResult.VolumeIdsReserved(base + 1, count);
     }
@@ -192,7 +192,7 @@ public final class MasterState {
 
     private ApplyResult change(ChangeMasters change) {
         if (mastersTakenOut.size() + change.getTakenOutCount() > MAX_TAKEN_OUT) {
-            return new ApplyResult.Refused(MAX_TAKEN_OUT + " masters were taken out already; let those in again that are to come back");
+            return new ApplyResult.Refused(MAX_TAKEN_OUT + " masters have already been removed; re-add those that are expected to return");
         }
         mastersTakenOut.addAll(change.getTakenOutList());
         change.getLetInList().forEach(mastersTakenOut::remove);
@@ -201,7 +201,7 @@ public final class MasterState {
 
     private ApplyResult instruct(RepairInstructions requested) {
         if (requested.getPostponedCount() > MAX_POSTPONED) {
-            return new ApplyResult.Refused(MAX_POSTPONED + " repairs are postponed already; pause all of them instead");
+            return new ApplyResult.Refused(MAX_POSTPONED + " repairs are already postponed; pause all repairs instead");
         }
         repairs = requested;
         return new ApplyResult.RepairsInstructed();

@@ -64,7 +64,7 @@ public record ReferenceState(String clusterId, long highestVolumeId) {
                 state = Optional.of(state.map(earlier -> earlier.with(later)).orElse(later));
             }
         } catch (JacksonException unreadable) {
-            LOG.warn("{} has a command that is no JSON; what follows is not read", log, unreadable);
+            LOG.warn("{} contains a command that is not valid JSON; ignoring the rest of the log", log, unreadable);
         }
         return state;
     }

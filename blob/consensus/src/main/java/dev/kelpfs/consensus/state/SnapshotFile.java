@@ -21,7 +21,7 @@ public final class SnapshotFile {
     /** @throws CorruptStateException if the file is damaged */
     public static MasterSnapshot read(Disk disk, Path path) throws IOException {
         try {
-            return MasterSnapshot.parseFrom(ChecksummedFile.read(disk, path, MAGIC, "a snapshot of a Kelp master"));
+            return MasterSnapshot.parseFrom(ChecksummedFile.read(disk, path, MAGIC, "a Kelp master snapshot"));
         } catch (InvalidProtocolBufferException unreadable) {
             throw new CorruptStateException(path, BODY_OFFSET, String.valueOf(unreadable.getMessage()));
         }

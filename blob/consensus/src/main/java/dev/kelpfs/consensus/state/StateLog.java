@@ -31,7 +31,7 @@ public interface StateLog extends AutoCloseable {
     static Optional<NotCommittedException> tooLarge(MasterCommand command) {
         int bytes = command.getSerializedSize();
         if (bytes <= MAX_COMMAND_BYTES) return Optional.empty();
-        return Optional.of(new NotCommittedException("a command has at most " + MAX_COMMAND_BYTES + " bytes, got " + bytes));
+        return Optional.of(new NotCommittedException("command exceeds the limit of " + MAX_COMMAND_BYTES + " bytes, got " + bytes));
     }
 
     /** Reads the applied state under its guard. {@code reader} must be quick and must not return mutable parts of the state. */

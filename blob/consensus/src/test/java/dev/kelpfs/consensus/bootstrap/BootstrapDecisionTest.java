@@ -52,7 +52,7 @@ class BootstrapDecisionTest {
         List<ServerAddress> others = List.of(B, C);
         assertThat(next(empty(A, ALL), belonging(B, others, Optional.of(C), 3), empty(C, ALL))).isEqualTo(new Step.AskLeader(GROUP, C));
         // A master that lost its directory while there is no leader waits for the members that still have the state.
-        assertThat(reason(next(empty(A, ALL), belonging(B, others, Optional.empty(), 3)))).contains("no leader is known")
+        assertThat(reason(next(empty(A, ALL), belonging(B, others, Optional.empty(), 3)))).contains("has no known leader")
                 .contains("majority of [" + B.http() + ", " + C.http() + "]");
     }
 
@@ -68,7 +68,7 @@ class BootstrapDecisionTest {
         assertThat(next(empty(A, ALL), belonging(B, others, Optional.of(B), 3), belonging(C, others, Optional.of(C), 4)))
                 .isEqualTo(new Step.AskLeader(GROUP, C));
         assertThat(next(empty(A, ALL), belonging(B, others, Optional.of(B), 3), belonging(C, others, Optional.empty(), 4)))
-                .as("one that knows a leader leads further than one that knows none").isEqualTo(new Step.AskLeader(GROUP, B));
+                .as("a status with a known leader is preferred over one without").isEqualTo(new Step.AskLeader(GROUP, B));
     }
 
     @Test
@@ -76,7 +76,7 @@ class BootstrapDecisionTest {
         Known single = new Known(BootstrapDecision.NO_CONSENSUS, "c", List.of(member(B)), Optional.of(B), 1);
         MasterStatus alone = new MasterStatus(member(B), List.of(B), Optional.of(single), "", 0, false, Optional.empty());
         assertThat(reason(next(empty(A, List.of(A, B)), alone))).contains("cluster.raft.add -id=" + A.http());
-        assertThat(reason(next(empty(A, ALL), alone))).as("it becomes one of three, not of two").contains("missing [" + C.http() + "]");
+        assertThat(reason(next(empty(A, ALL), alone))).as("expands to three masters, not two").contains("missing [" + C.http() + "]");
         assertThat(next(empty(A, ALL), alone, empty(C, ALL))).isEqualTo(new Step.AskSingle(B));
     }
 
@@ -85,22 +85,22 @@ class BootstrapDecisionTest {
         MasterStatus founder = empty(B, ALL).with(Optional.of(new Endorsement(member(B), GROUP)));
         assertThat(BootstrapDecision.endorses(empty(A, ALL), List.of(), founder)).isTrue();
         assertThat(BootstrapDecision.endorses(empty(A, List.of(C, B, A)), List.of(empty(C, ALL)), founder)).isTrue();
-        assertThat(BootstrapDecision.endorses(empty(A, ALL).with(founder.endorsement()), List.of(), founder)).as("it has done so")
+        assertThat(BootstrapDecision.endorses(empty(A, ALL).with(founder.endorsement()), List.of(), founder)).as("already endorsed")
                 .isFalse();
         assertThat(BootstrapDecision.endorses(empty(A, ALL).with(Optional.of(new Endorsement(member(C), GROUP))), List.of(), founder))
                 .isFalse();
-        assertThat(BootstrapDecision.endorses(empty(A, ALL), List.of(), empty(B, ALL))).as("nobody asks for it").isFalse();
+        assertThat(BootstrapDecision.endorses(empty(A, ALL), List.of(), empty(B, ALL))).as("no endorsement requested").isFalse();
         assertThat(BootstrapDecision.endorses(empty(A, ALL), List.of(), empty(C, ALL).with(founder.endorsement())))
-                .as("who endorsed another one asks for nothing").isFalse();
-        assertThat(BootstrapDecision.endorses(empty(A, List.of(A, B)), List.of(), founder)).as("another list").isFalse();
+                .as("a master that endorsed another founder is not a candidate").isFalse();
+        assertThat(BootstrapDecision.endorses(empty(A, List.of(A, B)), List.of(), founder)).as("different peer list").isFalse();
         assertThat(BootstrapDecision.endorses(empty(B, ALL), List.of(), founder)).as("itself").isFalse();
         assertThat(BootstrapDecision.endorses(empty(A, ALL), List.of(belonging(C, List.of(C), Optional.empty(), 1)), founder))
-                .as("somebody has a cluster").isFalse();
+                .as("a cluster already exists").isFalse();
         assertThat(BootstrapDecision.endorses(belonging(A, ALL, Optional.empty(), 1), List.of(), founder)).isFalse();
         MasterStatus inheriting = new MasterStatus(member(A), ALL, Optional.empty(), "x", 1, false, Optional.empty());
         assertThat(BootstrapDecision.endorses(inheriting, List.of(), founder)).isTrue();
         assertThat(BootstrapDecision.endorses(inheriting, List.of(), new MasterStatus(
-                member(B), ALL, Optional.empty(), "y", 1, false, founder.endorsement()))).as("heirs of two clusters").isFalse();
+                member(B), ALL, Optional.empty(), "y", 1, false, founder.endorsement()))).as("state inherited from two different clusters").isFalse();
     }
 
     @Test
@@ -108,14 +108,14 @@ class BootstrapDecisionTest {
         List<ServerAddress> without = List.of(B, C);
         assertThat(BootstrapDecision.isRemoved(member(A), GROUP, 4, List.of(belonging(B, without, Optional.of(B), 4)))).isTrue();
         assertThat(BootstrapDecision.isRemoved(member(A), GROUP, 4, List.of(belonging(B, without, Optional.of(C), 4))))
-                .as("a follower may not have heard of the last change").isFalse();
+                .as("a follower may not have seen the latest change").isFalse();
         assertThat(BootstrapDecision.isRemoved(member(A), GROUP, 5, List.of(belonging(B, without, Optional.of(B), 4))))
                 .as("a leader that may have been replaced").isFalse();
         assertThat(BootstrapDecision.isRemoved(member(A), GROUP, 4, List.of(belonging(B, ALL, Optional.of(B), 4)))).isFalse();
         assertThat(BootstrapDecision.isRemoved(member(A), new UUID(9, 9), 4, List.of(belonging(B, without, Optional.of(B), 4))))
                 .as("another cluster").isFalse();
         assertThat(BootstrapDecision.isRemoved(new MasterMember(A, "new"), GROUP, 4, List.of(belonging(B, ALL, Optional.of(B), 4))))
-                .as("the same address with a directory that was lost").isTrue();
+                .as("same address, but the directory was lost").isTrue();
         assertThat(BootstrapDecision.isRemoved(member(D), GROUP, 4, List.of())).isFalse();
     }
 }

@@ -66,36 +66,36 @@ class BootstrapRuleTest {
     @Test
     void exactlyOneMasterProposesItselfWhenAllRespond() {
         assertThat(next(one(A), one(B), one(C))).isEqualTo(new Step.Propose());
-        assertThat(reason(next(one(B), one(A), one(C)))).contains(A.http() + " founds");
-        assertThat(reason(next(one(C), one(A), one(B)))).contains(A.http() + " founds");
+        assertThat(reason(next(one(B), one(A), one(C)))).contains(A.http() + " will create");
+        assertThat(reason(next(one(C), one(A), one(B)))).contains(A.http() + " will create");
     }
 
     @Test
     void theClusterIsCreatedWhenAllHaveEndorsedTheFounder() {
         assertThat(next(with(A, GROUP, one(A)), with(A, GROUP, one(B)), with(A, GROUP, one(C)))).isEqualTo(founds(A, B, C));
         assertThat(next(with(A, GROUP, one(A, List.of(C, A, B))), with(A, GROUP, one(B, List.of(B, C, A))), with(A, GROUP, one(C))))
-                .as("the order of the lists does not matter").isEqualTo(founds(A, B, C));
-        assertThat(reason(next(with(A, GROUP, one(A)), with(A, GROUP, one(B)), one(C)))).contains("all of -peers");
+                .as("peer order does not matter").isEqualTo(founds(A, B, C));
+        assertThat(reason(next(with(A, GROUP, one(A)), with(A, GROUP, one(B)), one(C)))).contains("all masters in -peers");
         assertThat(reason(next(with(A, GROUP, one(A)), with(A, GROUP, one(B)), with(A, OTHER, one(C)))))
-                .as("an endorsement of what it gave up counts no more").contains(C.http() + " endorsed another founder");
+                .as("an endorsement of an abandoned attempt no longer counts").contains(C.http() + " endorsed another founder");
     }
 
     @Test
     void missingMastersAreReportedWithTheOptionForAMajority() {
-        assertThat(reason(next(one(A), one(C)))).contains("missing [" + B.http() + "]").contains("A majority is here, 2 of 3")
-                .contains("restart one that is here with -raftBootstrap").contains("never belonged to a cluster");
+        assertThat(reason(next(one(A), one(C)))).contains("missing [" + B.http() + "]").contains("A majority is up, 2 of 3")
+                .contains("restart one of the running masters with -raftBootstrap").contains("never belonged to a cluster");
         assertThat(reason(next(one(A)))).contains("missing [" + B.http() + ", " + C.http() + "]").doesNotContain("-raftBootstrap");
         assertThat(reason(next(withMajority(one(A))))).contains("missing [" + B.http() + ", " + C.http() + "]").contains("2 of 3");
-        assertThat(reason(next(one(A, List.of(A, B))))).as("of two a majority is both").doesNotContain("-raftBootstrap");
+        assertThat(reason(next(one(A, List.of(A, B))))).as("a majority of two is both").doesNotContain("-raftBootstrap");
     }
 
     @Test
     void aMajorityIsEnoughWithTheBootstrapOption() {
         assertThat(next(withMajority(one(C)), one(B))).isEqualTo(new Step.Propose());
-        assertThat(reason(next(one(B), withMajority(one(C))))).contains(C.http() + " founds");
+        assertThat(reason(next(one(B), withMajority(one(C))))).contains(C.http() + " will create");
         assertThat(next(withMajority(with(C, GROUP, one(C))), with(C, GROUP, one(B)))).isEqualTo(founds(B, C));
         assertThat(next(with(A, GROUP, one(A)), withMajority(with(A, GROUP, one(B)))))
-                .as("whoever was told, it is for all").isEqualTo(founds(A, B));
+                .as("the option applies to all, whichever master has it").isEqualTo(founds(A, B));
         assertThat(reason(next(withMajority(with(C, GROUP, one(C))), one(B)))).contains("2 of 3").contains("missing [" + A.http() + "]");
         List<ServerAddress> four = List.of(A, B, C, D);
         assertThat(reason(next(withMajority(with(A, GROUP, one(A, four))), with(A, GROUP, one(B, four)))))
@@ -106,20 +106,20 @@ class BootstrapRuleTest {
     void ofTwoFoundersOneWithdraws() {
         MasterStatus first = withMajority(with(A, GROUP, one(A)));
         MasterStatus second = withMajority(with(B, OTHER, one(B)));
-        assertThat(next(second, first)).isEqualTo(new Step.Drop(A.http() + " founds the cluster; this master gives its own founding up"));
+        assertThat(next(second, first)).isEqualTo(new Step.Drop(A.http() + " is creating the cluster; this master is abandoning its own attempt"));
         assertThat(reason(next(first, second))).contains("missing [" + C.http() + "]");
-        assertThat(next(second, first, with(B, OTHER, one(C)))).as("who has enough founds")
+        assertThat(next(second, first, with(B, OTHER, one(C)))).as("the founder with enough endorsements wins")
                 .isEqualTo(new Step.Found(OTHER, List.of(member(B), member(C)), "", 0));
     }
 
     @Test
     void mastersWaitForTheFounderTheyEndorsed() {
         MasterStatus bound = withMajority(with(A, GROUP, one(B)));
-        assertThat(reason(next(bound, withMajority(one(C))))).contains("endorsed " + A.http()).contains("does not answer")
-                .contains("remove m9333/kelp/endorsement").contains("stop " + B.http()).contains("makes a second one");
-        assertThat(reason(next(bound, with(A, GROUP, one(A)), one(C)))).contains(A.http() + " founds the cluster, with this master");
+        assertThat(reason(next(bound, withMajority(one(C))))).contains("endorsed " + A.http()).contains("is not responding")
+                .contains("remove m9333/kelp/endorsement").contains("stop " + B.http()).contains("will result in two");
+        assertThat(reason(next(bound, with(A, GROUP, one(A)), one(C)))).contains(A.http() + " is creating the cluster with this master");
         assertThat(reason(next(withMajority(one(C)), bound)))
-                .as("the others say what they wait for").contains(B.http() + " endorsed another founder")
+                .as("the others report what they are waiting for").contains(B.http() + " endorsed another founder")
                 .contains("remove m9333/kelp/endorsement").contains("stop " + B.http());
     }
 
@@ -131,8 +131,8 @@ class BootstrapRuleTest {
         assertThat(next(bound, with(C, OTHER, one(A)))).isInstanceOf(Step.Drop.class);
         MasterStatus lost = new MasterStatus(new MasterMember(A, "second"), ALL, Optional.empty(), "", 0, true, Optional.empty());
         assertThat(next(bound, lost, one(C))).isInstanceOf(Step.Drop.class);
-        assertThat(reason(next(bound, lost))).contains("directory was lost")
-                .contains("missing [" + C.http() + "], which may have its cluster")
+        assertThat(reason(next(bound, lost))).contains("directory has since been lost")
+                .contains("missing [" + C.http() + "], which may belong to its cluster")
                 .contains("remove m9333/kelp/endorsement");
     }
 
@@ -140,14 +140,14 @@ class BootstrapRuleTest {
     void differentPeerListsPreventTheBootstrap() {
         Step step = next(withMajority(one(A)), one(B, List.of(A, B)), one(C));
         assertThat(reason(step)).contains(A.http() + " has [" + A.http() + ", " + B.http() + ", " + C.http() + "]")
-                .contains(B.http() + " has [" + A.http() + ", " + B.http() + "]").contains("give all the same -peers");
+                .contains(B.http() + " has [" + A.http() + ", " + B.http() + "]").contains("start all of them with the same -peers");
     }
 
     @Test
     void oneMasterUnderTwoNamesDoesNotCountTwice() {
         Map<ServerAddress, MasterStatus> answers = Map.of(B, with(A, GROUP, one(B)), C, with(A, GROUP, one(B)));
         assertThat(reason(BootstrapDecision.next(withMajority(with(A, GROUP, one(A))), answers)))
-                .contains(C.http() + " calls itself " + B.http());
+                .contains(C.http() + " identifies itself as " + B.http());
     }
 
     @Test

@@ -69,7 +69,7 @@ class BootstrapVoteTest {
             assertThat(open(disk.afterPowerLoss(PowerLossChoices.random(random))).status().endorsement())
                     .isEqualTo(founder.endorsement());
         }
-        assertThat(failures).as("calls that failed").isBetween(1, MAX_CALLS - 1);
+        assertThat(failures).as("failed calls").isBetween(1, MAX_CALLS - 1);
     }
 
     @Test
@@ -89,7 +89,7 @@ class BootstrapVoteTest {
             if (failed) continue;
             assertThat(open(disk.afterPowerLoss(PowerLossChoices.random(random))).status().endorsement()).isEmpty();
         }
-        assertThat(failures).as("calls that failed").isBetween(1, MAX_CALLS - 1);
+        assertThat(failures).as("failed calls").isBetween(1, MAX_CALLS - 1);
     }
 
     @Test
@@ -114,7 +114,7 @@ class BootstrapVoteTest {
         assertThat(vote.identity().cluster().orElseThrow().group()).isEqualTo(own.group());
         MasterStatus founded = vote.handleStatus(founder);
         assertThat(founded.endorsement()).isEmpty();
-        assertThat(founded.cluster().orElseThrow().group()).as("its cluster takes the place of the promise at once").isEqualTo(own.group());
+        assertThat(founded.cluster().orElseThrow().group()).as("the cluster replaces the endorsement atomically").isEqualTo(own.group());
         assertThat(founded.cluster().orElseThrow().members()).contains(proposing.self());
         assertThat(Endorsement.read(disk, DIRECTORY)).isEmpty();
 

@@ -19,7 +19,7 @@ class FoundingSimulationTest {
             SplittableRandom random = seed.random();
             if (new FoundingWorld(random.nextInt(2, 6), random, true, false).run(STEPS)) founded.increment();
         });
-        assertThat(founded.sum()).as("clusters founded in trouble").isGreaterThan(ROUNDS / 10);
+        assertThat(founded.sum()).as("clusters created under faults").isGreaterThan(ROUNDS / 10);
     }
 
     @Test
@@ -38,6 +38,6 @@ class FoundingSimulationTest {
             SplittableRandom random = seed.random();
             if (new FoundingWorld(random.nextInt(2, 5), random, false, true).run(STEPS)) founded.increment();
         });
-        assertThat(founded.sum()).as("clusters founded in trouble").isGreaterThan(0);
+        assertThat(founded.sum()).as("clusters created under faults").isGreaterThan(0);
     }
 }

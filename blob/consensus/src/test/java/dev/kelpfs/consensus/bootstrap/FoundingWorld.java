@@ -253,7 +253,7 @@ final class FoundingWorld {
         try {
             event.apply();
         } catch (IOException impossible) {
-            throw new AssertionError("a disk without faults failed", impossible);
+            throw new AssertionError("a fault-free disk failed", impossible);
         }
     }
 

@@ -16,7 +16,7 @@ class ElectionDelayTest {
     void aCalmClusterElectsWithoutDelay() {
         ElectionDelay calm = ElectionDelay.NONE.afterPause(Duration.ofMillis(100), after(0)).afterChange(after(0));
         assertThat(calm.at(after(1))).isZero();
-        assertThat(calm.afterChange(after(120_000)).at(after(120_000))).as("two leaders were killed, minutes apart").isZero();
+        assertThat(calm.afterChange(after(120_000)).at(after(120_000))).as("two leaders killed minutes apart").isZero();
     }
 
     @Test

@@ -42,14 +42,14 @@ class RaftClusterTest {
         try {
             RaftNode first = leader(nodes);
             assertThat(keys(first, 100)).isEqualTo(new ApplyResult.KeysReserved(1, 100));
-            Await.until("who leads holds the lease", LIMIT, first.log::holdsLease);
+            Await.until("the leader holds the lease", LIMIT, first.log::holdsLease);
 
             nodes.remove(first);
             first.vanish();
             RaftNode second = leader(nodes);
             assertThat(keys(second, 100)).isEqualTo(new ApplyResult.KeysReserved(101, 100));
             for (RaftNode node : nodes) {
-                Await.until("every master has applied it", LIMIT, () -> node.log.read(MasterState::highestKey) == 200);
+                Await.until("every master has applied the entry", LIMIT, () -> node.log.read(MasterState::highestKey) == 200);
             }
             first.close();
         } finally {
@@ -80,10 +80,10 @@ class RaftClusterTest {
         try {
             for (RaftNode node : nodes) node.open(GROUP, members, patient);
             first.openEager(GROUP, members, patient);
-            Await.until("the first leads", LIMIT, first::leads);
+            Await.until("the first node is the leader", LIMIT, first::leads);
             assertThat(keys(first, 100)).isEqualTo(new ApplyResult.KeysReserved(1, 100));
             for (RaftNode node : nodes) {
-                Await.until("the others follow", LIMIT, () -> node.log.read(MasterState::highestKey) == 100);
+                Await.until("the followers catch up", LIMIT, () -> node.log.read(MasterState::highestKey) == 100);
             }
             first.vanish();
             long start = Ticker.system().nanos();
@@ -110,11 +110,11 @@ class RaftClusterTest {
         try {
             nodes.get(1).open(GROUP, members, election);
             RaftLog leader = nodes.get(0).openEager(GROUP, members, election);
-            Await.until("the first leads", LIMIT, nodes.get(0)::leads);
+            Await.until("the first node is the leader", LIMIT, nodes.get(0)::leads);
             keys(nodes.get(0), 1);
             for (int call = 0; call < 5; call++) {
-                Await.until("the follower is silent", LIMIT, () -> silence(leader).toMillis() >= 10);
-                Await.until("the follower was called again", LIMIT, () -> silence(leader).toMillis() < 10);
+                Await.until("the last heartbeat has aged", LIMIT, () -> silence(leader).toMillis() >= 10);
+                Await.until("the follower receives another heartbeat", LIMIT, () -> silence(leader).toMillis() < 10);
             }
         } finally {
             closeAll(nodes);
@@ -155,7 +155,7 @@ class RaftClusterTest {
                 leader.log.propose(StateCommands.reserveKeys(1, 0));
                 try {
                     leader.log.membership().transferTo(next.member, LIMIT);
-                    Await.until("both know it", LIMIT, () -> next.leads() && !leader.leads());
+                    Await.until("both nodes see the transfer", LIMIT, () -> next.leads() && !leader.leads());
                 } catch (IOException anotherLeads) {
                     lost++;
                 }
@@ -182,7 +182,7 @@ class RaftClusterTest {
                 highest += missing;
                 long expected = highest;
                 RaftLog again = follower.open(GROUP, members, PATIENT);
-                Await.until("a follower has the " + missing + " entries that it lacked", LIMIT,
+                Await.until("the follower receives the " + missing + " missing entries", LIMIT,
                         () -> again.read(MasterState::highestKey) == expected);
             }
         } finally {
@@ -197,7 +197,7 @@ class RaftClusterTest {
             RaftNode first = new RaftNode(directory.resolve("0"), "a");
             nodes.add(first);
             first.open(GROUP, List.of(first.member), PATIENT);
-            Await.until("a single master leads", LIMIT, first::leads);
+            Await.until("the single master is the leader", LIMIT, first::leads);
             assertThat(keys(first, 10)).isEqualTo(new ApplyResult.KeysReserved(1, 10));
             for (int i = 1; i < 3; i++) {
                 RaftNode next = new RaftNode(directory.resolve(Integer.toString(i)), "a");
@@ -205,8 +205,8 @@ class RaftClusterTest {
                 nodes.add(next);
                 change(first, nodes, next);
             }
-            Await.until("the last one knows all three", LIMIT, () -> nodes.get(2).log.members().size() == 3);
-            Await.until("the last one has caught up", LIMIT, () -> nodes.get(2).log.read(MasterState::highestKey) == 10);
+            Await.until("the last node sees all three members", LIMIT, () -> nodes.get(2).log.members().size() == 3);
+            Await.until("the last node has caught up", LIMIT, () -> nodes.get(2).log.read(MasterState::highestKey) == 10);
 
             List<RaftNode> rest = nodes.subList(1, 3);
             change(first, rest, nodes.get(2));
@@ -223,15 +223,15 @@ class RaftClusterTest {
         List<RaftNode> nodes = cluster(directory, 1);
         RaftNode node = nodes.getFirst();
         try {
-            Await.until("it leads", LIMIT, node::leads);
+            Await.until("the node is the leader", LIMIT, node::leads);
             long term = node.log.leadership().term();
             var vote = RequestVoteRequestProto.newBuilder().setServerRequest(from(node, new UUID(8, 8))).setCandidateTerm(term + 1).build();
             assertThatThrownBy(() -> node.receive(RaftMessages.of(RaftMessageKind.REQUEST_VOTE, vote))).as("another group")
                     .hasMessageContaining("FAILED_PRECONDITION");
             var part = SnapshotChunkProto.newBuilder().setRequestId("a/b");
             var snapshot = InstallSnapshotRequestProto.newBuilder().setServerRequest(from(node, GROUP)).setSnapshotChunk(part).build();
-            assertThatThrownBy(() -> node.receive(RaftMessages.of(RaftMessageKind.INSTALL_SNAPSHOT, snapshot))).as("a name of a path")
-                    .hasMessageContaining("has a name that no file of it can have");
+            assertThatThrownBy(() -> node.receive(RaftMessages.of(RaftMessageKind.INSTALL_SNAPSHOT, snapshot))).as("a path as the file name")
+                    .hasMessageContaining("has an invalid file name");
             assertThat(node.leads()).isTrue();
             assertThat(node.log.leadership().term()).isEqualTo(term);
         } finally {
@@ -269,7 +269,7 @@ class RaftClusterTest {
     }
 
     private static RaftNode leader(List<RaftNode> nodes) throws InterruptedException {
-        return Await.value("one of " + nodes.size() + " masters leads", LIMIT,
+        return Await.value("one of " + nodes.size() + " masters is the leader", LIMIT,
                 () -> nodes.stream().filter(RaftNode::leads).findFirst().map(Optional::of).orElse(Optional.empty()));
     }
 

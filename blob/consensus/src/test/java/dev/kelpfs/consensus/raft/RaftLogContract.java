@@ -68,10 +68,10 @@ abstract class RaftLogContract extends StateLogContract {
             }
             for (Future<?> each : all) each.get();
         } catch (ExecutionException failed) {
-            throw new IOException("a master could not be closed", failed.getCause());
+            throw new IOException("failed to close a master", failed.getCause());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while masters were closed", interrupted);
+            throw new IOException("interrupted while closing masters", interrupted);
         }
     }
 
@@ -85,10 +85,10 @@ abstract class RaftLogContract extends StateLogContract {
             if (node == nodes.getFirst()) node.openEager(GROUP, members, PATIENT);
             else node.open(GROUP, members, PATIENT);
         }
-        leader = Await.value("one of " + size + " masters leads", LIMIT,
+        leader = Await.value("one of " + size + " masters is the leader", LIMIT,
                 () -> nodes.stream().filter(RaftNode::leads).findFirst().map(Optional::of).orElse(Optional.empty()));
         RaftLog log = leader.log;
-        if (log == null) throw new IllegalStateException("a master without a log leads");
+        if (log == null) throw new IllegalStateException("the leader has no log");
         return log;
     }
 

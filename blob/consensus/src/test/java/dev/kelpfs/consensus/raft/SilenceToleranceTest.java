@@ -103,7 +103,7 @@ class SilenceToleranceTest {
     void aLeaderThatWasSlowIsKeptForTwiceItsLastPause() throws Exception {
         leaderIsSlow();
         List<AppendEntriesRequestProto> repeated = arrivesInSilence();
-        assertThat(repeated).as("one in each heartbeat of a second").hasSize(9);
+        assertThat(repeated).as("one per heartbeat interval for a second").hasSize(9);
         assertThat(repeated).allSatisfy(heartbeat -> assertThat(heartbeat.getEntriesCount()).isZero());
     }
 
@@ -118,6 +118,6 @@ class SilenceToleranceTest {
     void aFormerLeaderIsNotKept() throws Exception {
         leaderIsSlow();
         follower.result = AppendResult.NOT_LEADER;
-        assertThat(arrivesInSilence()).as("the first refusal is enough").hasSize(1);
+        assertThat(arrivesInSilence()).as("the first rejection is enough").hasSize(1);
     }
 }

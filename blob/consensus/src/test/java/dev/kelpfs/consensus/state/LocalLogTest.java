@@ -78,7 +78,7 @@ class LocalLogTest extends StateLogContract {
         assertThat(log.leadership()).isEqualTo(new Leadership.Leading(1));
         assertThat(log.holdsLease()).isTrue();
         for (int i = 0; i < 200; i++) log.propose(StateCommands.reserveKeys(1, 0)).get(60, TimeUnit.SECONDS);
-        Await.until("a snapshot has made the log short", LIMIT, () -> disk.size(LOG) < 10 * SMALL_LOG_BYTES);
+        Await.until("a snapshot has truncated the log", LIMIT, () -> disk.size(LOG) < 10 * SMALL_LOG_BYTES);
     }
 
     @Test

@@ -82,7 +82,7 @@ class MasterStateTest {
         assertThat(StateLog.tooLarge(StateCommands.changeRegistry(change.build()))).isPresent();
         assertThat(StateReplay.isSame(inParts.snapshot(), whole.snapshot())).isTrue();
         assertThat(whole.snapshot().getReplicasCount()).isEqualTo(20_000);
-        assertThat(whole.snapshot().getShardsCount()).as("without those that are gone").isEqualTo(15_000);
+        assertThat(whole.snapshot().getShardsCount()).as("excluding removed shards").isEqualTo(15_000);
     }
 
     @Test
@@ -147,7 +147,7 @@ class MasterStateTest {
         assertThat(state.registry().node("a")).isEmpty();
         assertThat(state.registry().holders(3)).containsExactly("b");
         assertThat(state.registry().shardHolders(4)).containsExactly("b");
-        assertThat(state.snapshot().getVersion()).as("an older release reads it").isEqualTo(1);
+        assertThat(state.snapshot().getVersion()).as("readable by an older release").isEqualTo(1);
     }
 
     @Test

@@ -85,7 +85,7 @@ public abstract class StateLogContract {
             assertThat(log.read(MasterState::snapshot)).isEqualTo(last);
             for (int i = 0; i < commandsBetweenSnapshots(); i += MANY) keys(log, MANY);
             last = log.read(MasterState::snapshot);
-            Await.until("there is a snapshot", LIMIT, () -> snapshots() > 0);
+            Await.until("a snapshot exists", LIMIT, () -> snapshots() > 0);
             assertThat(snapshots()).isLessThanOrEqualTo(MAX_SNAPSHOTS);
             closeAll();
         }
@@ -99,12 +99,12 @@ public abstract class StateLogContract {
         log.onLeadership(seen::add);
         assertThat(seen).containsExactly(log.leadership());
         assertThat(log.leadership()).isInstanceOf(Leadership.Leading.class);
-        Await.until("who leads holds the lease", LIMIT, log::holdsLease);
+        Await.until("the leader holds the lease", LIMIT, log::holdsLease);
         long term = log.leadership().term();
         assertThat(term).isPositive();
         log.close();
         assertThat(seen.getLast()).isEqualTo(log.leadership()).isInstanceOf(Leadership.Failed.class);
-        assertThat(((Leadership.Failed) seen.getLast()).reason()).contains("stopping");
+        assertThat(((Leadership.Failed) seen.getLast()).reason()).contains("shutting down");
         assertThat(seen).isSortedAccordingTo((one, next) -> Long.compare(one.term(), next.term())).doesNotHaveDuplicates();
         assertThat(open().leadership().term()).isGreaterThanOrEqualTo(term);
     }
@@ -139,9 +139,9 @@ public abstract class StateLogContract {
                 }
             }));
         }
-        Await.until("some are committed", LIMIT, () -> highest.get() > 20);
+        Await.until("some commands are committed", LIMIT, () -> highest.get() > 20);
         log.close();
-        for (Thread proposer : proposers) assertThat(proposer.join(LIMIT)).as("every proposal has its answer").isTrue();
+        for (Thread proposer : proposers) assertThat(proposer.join(LIMIT)).as("every proposal completes").isTrue();
         for (CompletableFuture<ApplyResult> result : results) {
             if (result.isCompletedExceptionally()) assertThat(result.exceptionNow()).isInstanceOf(NotCommittedException.class);
         }
@@ -191,7 +191,7 @@ public abstract class StateLogContract {
         assertThatThrownBy(() -> {
             for (int i = 0; i < MAX_LARGE; i++) get(log.propose(ofBytes(LARGE_BYTES)));
         }).isInstanceOf(ExecutionException.class).hasCauseInstanceOf(NotCommittedException.class).message().isNotBlank();
-        Await.until("the failure is said", LIMIT, () -> seen.getLast() instanceof Leadership.Failed(var _, var reason) && !reason.isBlank());
+        Await.until("the failure is reported", LIMIT, () -> seen.getLast() instanceof Leadership.Failed(var _, var reason) && !reason.isBlank());
         assertThat(log.leadership()).isEqualTo(seen.getLast());
         assertThatThrownBy(() -> get(log.propose(StateCommands.reserveKeys(1, 0)))).hasCauseInstanceOf(NotCommittedException.class);
         assertThat(log.read(MasterState::highestKey)).isEqualTo(7);

@@ -21,7 +21,7 @@ public record AssignOptions(
                 int memoryMapMaxSizeMib) {
     public AssignOptions {
         if (count < 1 || count > FileKeys.MAX_COUNT) {
-            throw new IllegalArgumentException("count must be 1 to " + FileKeys.MAX_COUNT + ", got " + Long.toUnsignedString(count));
+            throw new IllegalArgumentException("count must be between 1 and " + FileKeys.MAX_COUNT + ", got " + Long.toUnsignedString(count));
         }
         if (fileBytes < 0) throw new IllegalArgumentException("dataSize must not be negative, got " + fileBytes);
         if (preallocateBytes < 0) throw new IllegalArgumentException("preallocate must not be negative, got " + preallocateBytes);

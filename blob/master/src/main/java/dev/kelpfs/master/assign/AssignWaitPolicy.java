@@ -63,11 +63,10 @@ public record AssignWaitPolicy(Duration maxWait, Duration maxServerWait, Duratio
         return switch (state) {
             case Situation.WaitingForKeys() -> left.isPositive()
                     ? new Step.Wait(left, false)
-                    : retryLater("file keys are being reserved; the master's log says why that takes so long");
+                    : retryLater("file keys are still being reserved; see the master's log for the cause of the delay");
             case Situation.WaitingForRegistry(var options) -> waitForRegistry(options, left);
             case Situation.GrowthDisabled(var options) -> new Step.Respond(new AssignOutcome.Refused(
-                    notFound(options) + "no writable volumes, and growth is switched off by master.volume_growth.disable;"
-                            + " make some with /vol/grow"));
+                    notFound(options) + "no writable volumes, and growth is disabled by master.volume_growth.disable;" + " create some with /vol/grow"));
             case Situation.Impossible(var options, var reason, var dataCenterKnown) -> leftForServers.isPositive()
                     ? new Step.Wait(leftForServers, false)
                     : new Step.Respond(dataCenterKnown ? new AssignOutcome.Refused(notFound(options) + reason)
@@ -81,7 +80,7 @@ public record AssignWaitPolicy(Duration maxWait, Duration maxServerWait, Duratio
                     : new Step.Respond(noSlots(options, reason));
             case Situation.Unavailable(var options, var reason) -> leftForServers.isPositive()
                     ? new Step.Wait(leftForServers, false)
-                    : retryLater("no writable volumes for {" + options.key().describe() + "}, and none can be made now: " + reason);
+                    : retryLater("no writable volumes for {" + options.key().describe() + "}, and none can be created right now: " + reason);
             case Situation.Growing(var options, var result) -> afterGrowth(options, result, left, leftForServers);
         };
     }
@@ -93,7 +92,7 @@ public record AssignWaitPolicy(Duration maxWait, Duration maxServerWait, Duratio
             // The new volumes become writable as soon as the registry contains them.
             case Growth.Result.Grown _ -> waitForRegistry(options, left);
             case Growth.Result.Failed(var reason) ->
-                retryLater("no writable volumes for {" + options.key().describe() + "}, growth failed and is tried again: " + reason);
+                retryLater("no writable volumes for {" + options.key().describe() + "}, growth failed and will be retried: " + reason);
             case Growth.Result.Impossible(var reason) -> leftForServers.isPositive()
                     ? new Step.Wait(leftForServers, true)
                     : new Step.Respond(new AssignOutcome.Refused(notFound(options) + reason));

@@ -90,7 +90,7 @@ public final class Assigner {
     }
 
     private AssignOutcome assignWithinLimit(AssignOptions options, BooleanSupplier abandoned) throws InterruptedException {
-        if (!waiting.tryAcquire()) return new AssignOutcome.RetryLater(MAX_WAITING + " requests are waiting for volumes already", 1);
+        if (!waiting.tryAcquire()) return new AssignOutcome.RetryLater(MAX_WAITING + " requests are already waiting for volumes", 1);
         try {
             return assignWithWait(options, abandoned);
         } finally {
@@ -120,7 +120,7 @@ public final class Assigner {
                     topology.changeSignal().await(version, pause.toNanos());
                 }
             }
-            if (abandoned.getAsBoolean()) return new AssignOutcome.RetryLater("the request was given up", 1);
+            if (abandoned.getAsBoolean()) return new AssignOutcome.RetryLater("the client abandoned the request", 1);
         }
     }
 

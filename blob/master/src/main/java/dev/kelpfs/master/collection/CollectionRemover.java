@@ -83,8 +83,7 @@ public final class CollectionRemover {
 
     private Result removeWithoutGrowth(String collection) throws InterruptedException {
         if (!grower.cancelGrowth(collection, GROWTH_SECONDS)) {
-            return new Result.Incomplete("volumes of collection \"" + collection + "\" are being created on a slow server; nothing"
-                    + " was deleted yet. Delete it again in a minute");
+            return new Result.Incomplete("volumes of collection \"" + collection + "\" are still being created on a slow server; nothing was deleted. Retry in a minute");
         }
         List<NodeLocation> holders = topology.holders(collection);
         List<String> absent = absentHolders.apply(collection);
@@ -93,9 +92,7 @@ public final class CollectionRemover {
         }
         List<String> filers = absentFilers.get();
         if (!filers.isEmpty()) {
-            return new Result.Refused("collection \"" + collection + "\" may have data of files whose"
-                    + " filer is not connected; nothing was deleted. Start it, or, if it is gone for good, say so by"
-                    + " cluster.forget -filer=<host:port> in weed shell. Away: " + String.join(", ", filers));
+            return new Result.Refused("collection \"" + collection + "\" may hold data for files whose filer is offline;" + " nothing was deleted. Start the filer or, if it is permanently lost, run cluster.forget" + " -filer=<host:port> in weed shell. Offline: " + String.join(", ", filers));
         }
         List<Future<String>> deletions = new ArrayList<>();
         for (NodeLocation holder : holders) deletions.add(threads.submit(() -> removeOn(holder, collection)));
@@ -105,9 +102,7 @@ public final class CollectionRemover {
             if (!failure.isEmpty()) failures.add(failure);
         }
         if (!absent.isEmpty()) {
-            failures.add("not connected, or without a disk that has volumes of it (see cluster.check), "
-                    + (absent.size() == 1 ? "is " : "are ")
-                    + String.join(", ", absent));
+            failures.add(String.join(", ", absent) + " " + (absent.size() == 1 ? "is " : "are ") + "disconnected or missing a disk that holds volumes of this collection (see cluster.check)");
         }
         LOG.info("Collection \"{}\" was deleted on {} of {} servers{}", collection, holders.size() - failedServers(failures, absent),
                 holders.size() + absent.size(), failures.isEmpty() ? "" : "; " + String.join("; ", failures));
@@ -115,8 +110,7 @@ public final class CollectionRemover {
             topology.forgetCollection(collection);
             return new Result.Removed(holders.size());
         }
-        return new Result.Incomplete("collection \"" + collection + "\" is not completely deleted: " + String.join("; ", failures)
-                + ". Delete it again after fixing that");
+        return new Result.Incomplete("collection \"" + collection + "\" was only partially deleted: " + String.join("; ", failures) + ". Fix the cause and delete it again");
     }
 
     private static int failedServers(List<String> failures, List<String> absent) {
@@ -127,7 +121,7 @@ public final class CollectionRemover {
     private String removeOn(NodeLocation holder, String collection) {
         DeleteCollectionRequest request = DeleteCollectionRequest.newBuilder().setCollection(collection).build();
         try {
-            servers.call(holder, DEADLINE, "did not delete it", stub -> stub.deleteCollection(request));
+            servers.call(holder, DEADLINE, "failed to delete the collection", stub -> stub.deleteCollection(request));
         } catch (IOException failedServers) {
             return String.valueOf(failedServers.getMessage());
         }

@@ -107,7 +107,7 @@ public final class HttpForwarder implements AutoCloseable {
             try {
                 pendingLeadership.await();
             } catch (InterruptedException stopping) {
-                exchange.respond(unavailable("this master is stopping"));
+                exchange.respond(unavailable("this master is shutting down"));
                 return;
             }
             exchange.later(() -> handleLocally(exchange));
@@ -141,7 +141,7 @@ public final class HttpForwarder implements AutoCloseable {
 
     private void toLeader(Exchange exchange) {
         if (exchange.request().headers().contains(FORWARDED)) {
-            exchange.respond(unavailable("this master does not lead; try again in a moment").header(NOT_LEADER, "1"));
+            exchange.respond(unavailable("this master is not the leader; try again shortly").header(NOT_LEADER, "1"));
         } else {
             exchange.offload(this::forward);
         }
@@ -157,7 +157,7 @@ public final class HttpForwarder implements AutoCloseable {
         } catch (LeaderResponseWaiter.LostException lost) {
             return Response.error(502, String.valueOf(lost.getMessage()));
         } catch (IOException cut) {
-            return Response.error(502, "the leader did not answer: " + cut.getMessage() + "; whether it did anything is not known");
+            return Response.error(502, "the leader did not respond: " + cut.getMessage() + "; the outcome of the request is unknown");
         }
     }
 
@@ -191,13 +191,13 @@ public final class HttpForwarder implements AutoCloseable {
         HttpResponse<InputStream> response = send(builder.build(), leader, repeatable, body);
         if (response.headers().firstValue(NOT_LEADER).isPresent()) {
             response.body().close();
-            if (body.isWhole()) throw new LeaderWaitQueue.NotDoneException(leader.address().http() + " does not lead", null);
-            return unavailable("the leader changed while the request was on its way; try again in a moment");
+            if (body.isWhole()) throw new LeaderWaitQueue.NotDoneException(leader.address().http() + " is not the leader", null);
+            return unavailable("the leader changed while the request was in flight; try again shortly");
         }
         try {
             return response(response, request);
         } catch (IOException cut) {
-            if (repeatable) throw new LeaderWaitQueue.NotDoneException(leader.address().http() + " did not end its answer: " + cut, cut);
+            if (repeatable) throw new LeaderWaitQueue.NotDoneException("the response from " + leader.address().http() + " was truncated: " + cut, cut);
             throw cut;
         }
     }
@@ -220,7 +220,7 @@ public final class HttpForwarder implements AutoCloseable {
             Throwable cause = failed.getCause();
             boolean notSent = body.isUnsent() && (cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException);
             if (notSent || (repeatable && cause instanceof IOException)) {
-                throw new LeaderWaitQueue.NotDoneException(leader.address().http() + " does not answer: " + cause, cause);
+                throw new LeaderWaitQueue.NotDoneException(leader.address().http() + " did not respond: " + cause, cause);
             }
             throw cause instanceof IOException known ? known : new IOException(cause);
         }

@@ -43,7 +43,7 @@ public final class LeaderResponseWaiter {
         private static final long serialVersionUID = 1L;
 
         private LostException(Leader leader, Throwable cause) {
-            super(leader.address().http() + " leads no more and has not answered; whether it did anything is not known", cause);
+            super(leader.address().http() + " is no longer the leader and did not respond; the outcome of the request is unknown", cause);
         }
     }
 
@@ -74,7 +74,7 @@ public final class LeaderResponseWaiter {
 
     private static LostException cancelled(Leader leader, boolean repeatable, CancellationException cause)
             throws LeaderWaitQueue.NotDoneException {
-        if (repeatable) throw new LeaderWaitQueue.NotDoneException(leader.address().http() + " leads no more", cause);
+        if (repeatable) throw new LeaderWaitQueue.NotDoneException(leader.address().http() + " is no longer the leader", cause);
         return new LostException(leader, cause);
     }
 

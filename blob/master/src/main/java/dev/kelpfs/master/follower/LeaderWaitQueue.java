@@ -76,7 +76,7 @@ public final class LeaderWaitQueue {
     /** Sends the request to the leader, and to the next leader if that fails, until one responds or the time is up. */
     public <A> A atLeader(Try<A> request) throws Exception {
         if (!inFlight.tryAcquire()) {
-            throw new NoLeaderException(MAX_IN_FLIGHT + " requests are on their way to the leader already; try again in a moment");
+            throw new NoLeaderException(MAX_IN_FLIGHT + " requests are already in flight to the leader; try again shortly");
         }
         try {
             return tryUntilTimeout(request);
@@ -116,7 +116,7 @@ public final class LeaderWaitQueue {
     private Optional<Leader> await(@Nullable Leader failed, Duration longest) throws InterruptedException, NoLeaderException {
         Optional<Leader> now = leaderTracker.current();
         if (now.isPresent() && !now.get().equals(failed)) return now;
-        if (!waiting.tryAcquire()) throw new NoLeaderException(MAX_WAITING + " requests wait for a leader already; try again in a moment");
+        if (!waiting.tryAcquire()) throw new NoLeaderException(MAX_WAITING + " requests are already waiting for a leader; try again shortly");
         try {
             return leaderTracker.await(failed, longest);
         } finally {
@@ -126,6 +126,6 @@ public final class LeaderWaitQueue {
 
     private String failureMessage(String reason) {
         String waitsFor = quorum.waitReason();
-        return reason + (waitsFor.isEmpty() ? "" : "; this master waits for " + waitsFor) + "; try again in a moment";
+        return reason + (waitsFor.isEmpty() ? "" : "; " + waitsFor) + "; try again shortly";
     }
 }

@@ -61,15 +61,14 @@ public final class FollowerVolumeMap implements AutoCloseable {
     /** Asks the masters for volumes that are missing in the local map; waits for a few seconds at most. */
     public Function<VolumeId, Found> ask(Set<VolumeId> volumes) {
         if (!requests.tryAcquire()) {
-            Found busy = new Found.Unknown(MAX_REQUESTS + " questions are with the masters already; try again in a moment");
+            Found busy = new Found.Unknown(MAX_REQUESTS + " lookups are already in flight to the masters; try again shortly");
             return volume -> busy;
         }
         try {
             ClusterVolumeMap.LookupResult answer = map.ask(volumes);
             return volume -> found(answer, volume);
         } catch (KelpException nobody) {
-            Found unsure = new Found.Unknown("this master.follower does not know the volume, and no master says where it is: "
-                    + nobody.getMessage() + "; try again in a moment");
+            Found unsure = new Found.Unknown("this master.follower does not know the volume, and the master lookup failed: " + nobody.getMessage() + "; try again shortly");
             return volume -> unsure;
         } finally {
             requests.release();

@@ -17,11 +17,10 @@ public record GrowthRequest(
         boolean evenIfWritable) {
     public GrowthRequest {
         if (!constraints.replication().equals(key.replication())) {
-            throw new IllegalArgumentException("constraints and layout have different replications: "
-                    + constraints.replication() + " and " + key.replication());
+            throw new IllegalArgumentException("the constraints and the layout differ in replication: " + constraints.replication() + " and " + key.replication());
         }
         if (volumes < 0 || volumes > GrowthSettings.MAX_VOLUMES) {
-            throw new IllegalArgumentException("0 to " + GrowthSettings.MAX_VOLUMES + " volumes at a time, not " + volumes);
+            throw new IllegalArgumentException("volume count must be between 0 and " + GrowthSettings.MAX_VOLUMES + ", got " + volumes);
         }
         if (preallocateBytes < 0) throw new IllegalArgumentException("preallocate must not be negative, got " + preallocateBytes);
     }

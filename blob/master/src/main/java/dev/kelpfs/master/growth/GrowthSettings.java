@@ -24,7 +24,7 @@ public record GrowthSettings(
         check(copy3, "copy_3");
         check(copyOther, "copy_other");
         if (!(threshold > 0 && threshold <= 1)) {
-            throw new IllegalArgumentException("master.volume_growth.threshold is a share from 0 to 1, got " + threshold);
+            throw new IllegalArgumentException("master.volume_growth.threshold must be greater than 0 and at most 1, got " + threshold);
         }
     }
 
@@ -40,7 +40,7 @@ public record GrowthSettings(
 
     private static void check(int count, String key) {
         if (count < 1 || count > MAX_VOLUMES) {
-            throw new IllegalArgumentException("master.volume_growth." + key + " must be 1 to " + MAX_VOLUMES + ", got " + count);
+            throw new IllegalArgumentException("master.volume_growth." + key + " must be between 1 and " + MAX_VOLUMES + ", got " + count);
         }
     }
 }

@@ -161,7 +161,7 @@ public final class ProactiveGrowth implements AutoCloseable {
                 try {
                     check(early);
                 } catch (RuntimeException bug) {
-                    LOG.error("Checking whether new volumes are needed failed", bug);
+                    LOG.error("Proactive growth check failed", bug);
                 }
             }
         } catch (InterruptedException closed) {

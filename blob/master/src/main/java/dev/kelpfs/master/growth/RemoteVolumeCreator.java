@@ -27,7 +27,7 @@ public final class RemoteVolumeCreator implements VolumeCreator {
     @Override
     public void create(NodeLocation server, AllocateVolumeRequest request) throws IOException {
         Duration deadline = request.getPreallocate() > 0 ? PREALLOCATING_DEADLINE : DEADLINE;
-        servers.call(server, deadline, "did not make volume " + Integer.toUnsignedString(request.getVolumeId()),
+        servers.call(server, deadline, "failed to create volume " + Integer.toUnsignedString(request.getVolumeId()),
                 stub -> stub.allocateVolume(request));
     }
 
@@ -44,7 +44,7 @@ public final class RemoteVolumeCreator implements VolumeCreator {
 
     private void ping(NodeLocation server) throws IOException {
         try {
-            servers.call(server, REACH_DEADLINE, "does not answer", stub -> stub.ping(PingRequest.getDefaultInstance()));
+            servers.call(server, REACH_DEADLINE, "is not responding", stub -> stub.ping(PingRequest.getDefaultInstance()));
         } catch (IOException failed) {
             // A server that does not know ping responds all the same.
             boolean answered = failed.getCause() instanceof StatusRuntimeException refused
@@ -56,6 +56,6 @@ public final class RemoteVolumeCreator implements VolumeCreator {
     @Override
     public void remove(NodeLocation server, VolumeId volume) throws IOException {
         VolumeDeleteRequest request = VolumeDeleteRequest.newBuilder().setVolumeId(volume.bits()).setOnlyEmpty(true).build();
-        servers.call(server, DEADLINE, "did not remove volume " + volume, stub -> stub.volumeDelete(request));
+        servers.call(server, DEADLINE, "failed to delete volume " + volume, stub -> stub.volumeDelete(request));
     }
 }

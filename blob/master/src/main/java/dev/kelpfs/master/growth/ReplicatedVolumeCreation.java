@@ -58,7 +58,7 @@ public final class ReplicatedVolumeCreation {
         List<NodeLocation> created = new ArrayList<>();
         for (String nodeId : nodeIds) {
             Optional<NodeLocation> location = topology.location(nodeId);
-            String failure = location.isEmpty() ? nodeId + " disconnected before volume " + id + " was made on it"
+            String failure = location.isEmpty() ? nodeId + " disconnected before volume " + id + " was created on it"
                     : createOn(location.get(), id, request);
             if (!failure.isEmpty()) {
                 created.forEach(server -> removeCopy(server, id));
@@ -127,8 +127,7 @@ public final class ReplicatedVolumeCreation {
         try {
             creator.remove(server, id);
         } catch (IOException failed) {
-            LOG.warn("The incomplete volume {} could not be deleted on {}; it is empty and not used:"
-                    + " {}", id, server.nodeId(), failed.getMessage());
+            LOG.warn("Failed to delete incomplete volume {} on {}; it is empty and unused: {}", id, server.nodeId(), failed.getMessage());
         }
     }
 

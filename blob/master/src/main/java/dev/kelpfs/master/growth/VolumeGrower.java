@@ -37,7 +37,7 @@ public final class VolumeGrower {
     private static final int MAX_AT_ONCE = 64;
     /** The most attempts with other servers after some failed. */
     private static final int MAX_ROUNDS = 4;
-    private static final String COLLECTION_DELETED = "its collection was deleted meanwhile";
+    private static final String COLLECTION_DELETED = "its collection was deleted in the meantime";
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(10);
     private static final int MAX_FAILURES = 10_000;
     private static final int SHARES_OF_ROOM = 3;
@@ -119,7 +119,7 @@ public final class VolumeGrower {
             Optional<Growth> same = running.stream().filter(other -> other.request().equals(request)).findAny();
             if (same.isPresent() && !request.evenIfWritable()) return same.get();
             if (running.size() >= MAX_GROWTHS) {
-                return Growth.finished(request, new Growth.Result.Failed(MAX_GROWTHS + " layouts grow already; try again in a moment"),
+                return Growth.finished(request, new Growth.Result.Failed(MAX_GROWTHS + " layouts are already growing; try again shortly"),
                         ticker);
             }
             running.add(growth);
@@ -127,7 +127,7 @@ public final class VolumeGrower {
         try {
             threads.execute(() -> run(growth));
         } catch (RejectedExecutionException stopping) {
-            end(growth, new Growth.Result.Failed("this master is stopping"));
+            end(growth, new Growth.Result.Failed("this master is shutting down"));
         }
         return growth;
     }
@@ -186,7 +186,7 @@ public final class VolumeGrower {
             if (isGrowing(key) || beingDeleted.contains(key.collection().text())) return;
             int volumes = (int) Math.min(missing, shareOfRoom(key));
             if (volumes > 0) grow(new GrowthRequest(key, request.constraints(), volumes, request.preallocateBytes(), 0, true));
-            else recordResult(key, new Growth.Result.NoSlots("too few slots are free"));
+            else recordResult(key, new Growth.Result.NoSlots("too few free slots"));
         }
     }
 
@@ -220,13 +220,13 @@ public final class VolumeGrower {
             boolean isNeeded = request.evenIfWritable() || !hasRoom(request);
             result = isNeeded ? create(growth) : new Growth.Result.Grown(0, 0, "");
         } catch (NotCommittedException refused) {
-            result = new Growth.Result.Failed("no volume id could be reserved: " + refused.getMessage());
+            result = new Growth.Result.Failed("failed to reserve volume ids: " + refused.getMessage());
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            result = new Growth.Result.Failed("this master is stopping");
+            result = new Growth.Result.Failed("this master is shutting down");
         } catch (RuntimeException bug) {
             LOG.error("Growth of {} failed", request, bug);
-            result = new Growth.Result.Failed("internal error; the master's log says more");
+            result = new Growth.Result.Failed("internal error; see the master's log for details");
         }
         end(growth, result);
     }
@@ -241,13 +241,13 @@ public final class VolumeGrower {
         topology.changeSignal().advance();
         switch (result) {
             case Growth.Result.Grown(int volumes, int replicas, String shortfall) -> {
-                if (volumes > 0) LOG.info("Created {} volumes ({} copies in all) for {}{}", volumes, replicas,
-                        request.key().describe(), shortfall.isEmpty() ? "" : "; no more, because " + shortfall);
+                if (volumes > 0) LOG.info("Created {} volumes ({} replicas in total) for {}{}", volumes, replicas,
+                        request.key().describe(), shortfall.isEmpty() ? "" : "; could not create more: " + shortfall);
             }
             case Growth.Result.Failed(var reason) -> LOG.warn("Created no volumes for {}: {}", request.key().describe(), reason);
             case Growth.Result.Impossible(var reason) -> LOG.info("Created no volumes for {}: {}", request.key().describe(), reason);
             case Growth.Result.NoSlots(var reason) -> LOG.info("Created no volumes for {}: {}", request.key().describe(), reason);
-            case Growth.Result.Running() -> throw new IllegalArgumentException("a growth cannot end running");
+            case Growth.Result.Running() -> throw new IllegalArgumentException("a finished growth cannot have the result Running");
         }
     }
 
@@ -375,7 +375,7 @@ public final class VolumeGrower {
             case PlacementResult.NoSlots(var reason) -> new Growth.Result.NoSlots(reason);
             // The servers may respond again at any moment, so this is not final.
             case PlacementResult.Unavailable(var reason) -> new Growth.Result.Failed(reason);
-            case PlacementResult.Chosen _ -> throw new IllegalArgumentException("servers were chosen, but there are none");
+            case PlacementResult.Chosen _ -> throw new IllegalArgumentException("the placement succeeded but contains no servers");
         };
     }
 }

@@ -25,7 +25,7 @@ final class HeartbeatStreamHandler implements StreamObserver<Heartbeat> {
     @GuardedBy("this")
     private boolean closed;
     /** Used by the thread that handles heartbeats only. */
-    private String name = "a server without a first beat";
+    private String name = "(no heartbeat received)";
 
     HeartbeatStreamHandler(HeartbeatStreams streams, StreamObserver<HeartbeatResponse> answers) {
         this.streams = streams;
@@ -52,8 +52,7 @@ final class HeartbeatStreamHandler implements StreamObserver<Heartbeat> {
             }
             case HeartbeatOutcome.Ignored() -> { }
             case HeartbeatOutcome.DuplicateDirectories(var ids, var other) -> {
-                LOG.warn("{}:{} has the directories {}, which {} has registered already: the same disk, or a copy of it, is mounted"
-                        + " twice",
+                LOG.warn("{}:{} reports directories {}, which {} has already registered: the same disk, or a copy" + " of it, is mounted twice",
                         heartbeat.getIp(), heartbeat.getPort(), ids, other);
                 respond(HeartbeatResponse.newBuilder().addAllDuplicatedUuids(ids).build());
                 fail(Status.ALREADY_EXISTS.withDescription("directories " + ids + " belong to " + other));
@@ -104,13 +103,13 @@ final class HeartbeatStreamHandler implements StreamObserver<Heartbeat> {
 
     @Override
     public void onError(Throwable cut) {
-        disconnected("its stream was cut: " + Status.fromThrowable(cut));
+        disconnected("its stream failed: " + Status.fromThrowable(cut));
         finish();
     }
 
     @Override
     public void onCompleted() {
-        disconnected("it ended its stream");
+        disconnected("it closed its stream");
         complete();
     }
 

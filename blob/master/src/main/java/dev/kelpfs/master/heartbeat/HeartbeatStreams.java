@@ -50,7 +50,7 @@ public final class HeartbeatStreams implements AutoCloseable {
     /** Ends all streams, so that volume servers look for the next leader at once. */
     @Override
     public void close() {
-        open.forEach(stream -> stream.end("this master is stopping"));
+        open.forEach(stream -> stream.end("this master is shutting down"));
     }
 
     void ended(HeartbeatStreamHandler stream) {

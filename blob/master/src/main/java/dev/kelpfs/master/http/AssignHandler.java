@@ -48,7 +48,7 @@ final class AssignHandler {
         parameters.requireEffect();
         OptionalLong memoryMap = parameters.number("memoryMapMaxSizeMb");
         if (memoryMap.orElse(0) < 0 || memoryMap.orElse(0) > MAX_UINT32) {
-            throw new IllegalArgumentException("memoryMapMaxSizeMb must be 0 to " + MAX_UINT32 + ", got " + memoryMap.orElse(0));
+            throw new IllegalArgumentException("memoryMapMaxSizeMb must be between 0 and " + MAX_UINT32 + ", got " + memoryMap.orElse(0));
         }
         int writableVolumes = (int) Math.min(Integer.MAX_VALUE, parameters.unsigned("writableVolumeCount", 0));
         return new AssignParameters(
@@ -71,7 +71,7 @@ final class AssignHandler {
 
     /** Reports that this master does not lead and has assigned nothing, so that a forwarding master can retry at the next leader. */
     static Response notLeading(MasterParameters parameters) {
-        return error(503, "this master may no longer be the leader; try again in a moment", parameters)
+        return error(503, "this master may no longer be the leader; try again shortly", parameters)
                 .header("Retry-After", "1").header(HttpForwarder.NOT_LEADER, "1");
     }
 

@@ -40,16 +40,14 @@ final class CollectionHandler {
     private Response unknown(String name, MasterParameters parameters) {
         List<String> absent = remover.disconnectedHolders(name);
         if (absent.isEmpty()) return MasterResponses.error(400, "collection " + name + " does not exist", parameters);
-        return MasterResponses.error(503, "collection " + name + " is on " + String.join(", ", absent)
-                + ", and none of these is connected; start one", parameters).header("Retry-After", "1");
+        return MasterResponses.error(503, "collection " + name + " is on " + String.join(", ", absent) + ", none of which is connected; start one of them", parameters).header("Retry-After", "1");
     }
 
     /** Deletes a collection on all servers. Refuses the default collection: it has no name, so a missing parameter would delete it. */
     Response delete(MasterParameters parameters) throws InterruptedException {
         String name = parameters.text("collection");
         if (name.isEmpty()) {
-            return MasterResponses.error(400, "collection is required; the default collection can only be deleted in weed shell,"
-                    + " by collection.delete -collection=_default_", parameters);
+            return MasterResponses.error(400, "collection is required; the default collection can only be deleted in weed shell, with" + " collection.delete -collection=_default_", parameters);
         }
         return switch (remover.remove(name)) {
             case CollectionRemover.Result.Removed _ -> Response.of(204);

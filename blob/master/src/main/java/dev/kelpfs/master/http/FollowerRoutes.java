@@ -113,10 +113,10 @@ public final class FollowerRoutes {
         String waitsFor = parts.waitsFor.get();
         HtmlPage page = new HtmlPage("Kelp master " + leadership.address().http());
         leadership.leader().ifPresentOrElse(
-                leader -> page.paragraphWithServer("This master does not lead. Leader:", leader.http()),
-                () -> page.paragraph("This master does not lead. Leader: none known"));
+                leader -> page.paragraphWithServer("This master is a follower. Leader:", leader.http()),
+                () -> page.paragraph("This master is a follower. Leader: unknown"));
         return page.paragraph("Term " + leadership.term() + ", cluster " + leadership.clusterId())
-                .paragraph(waitsFor.isEmpty() ? "" : "It waits for: " + waitsFor)
+                .paragraph(waitsFor.isEmpty() ? "" : "Waiting: " + waitsFor)
                 .badParagraph(leadership.failure())
                 .paragraph(leadership.remark())
                 .response();

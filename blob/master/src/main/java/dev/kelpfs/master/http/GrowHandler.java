@@ -40,19 +40,17 @@ final class GrowHandler {
                 .sum();
         long needed = count * request.key().replication().copies();
         if (free < needed) {
-            return MasterResponses.error(406, "only " + free + " volumes left, not enough for " + needed
-                    + "; start a volume server, or allow more volumes on one (-max of weed volume,"
-                    + " -volume.max of weed server)", parameters);
+            return MasterResponses.error(406, "only " + free + " volumes left, not enough for " + needed + "; start another volume server, or raise a server's volume limit (-max of weed volume," + " -volume.max of weed server)", parameters);
         }
         return switch (grower.grow(request).await(MAX_SECONDS)) {
             case Growth.Result.Grown(var _, int replicas, String shortfall) -> shortfall.isEmpty()
                     ? grown(replicas, parameters)
-                    : MasterResponses.error(406, replicas + " volumes were made, no more: " + shortfall, parameters);
+                    : MasterResponses.error(406, "only " + replicas + " volumes were created: " + shortfall, parameters);
             case Growth.Result.Impossible(var reason) -> refused(reason, parameters);
             case Growth.Result.NoSlots(var reason) -> refused(reason, parameters);
             case Growth.Result.Failed(var reason) -> MasterResponses.error(406, reason, parameters);
             case Growth.Result.Running() -> MasterResponses.error(503,
-                    "the volumes are still being made; /dir/status shows those that are there", parameters).header("Retry-After", "10");
+                    "the volumes are still being created; see /dir/status for those that are ready", parameters).header("Retry-After", "10");
         };
     }
 

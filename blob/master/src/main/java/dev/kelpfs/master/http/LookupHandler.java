@@ -132,7 +132,7 @@ final class LookupHandler {
 
     /** A hint for a request without an id. It ends the message, after the text that clients of SeaweedFS look for. */
     private static String missingIdHint(String requested) {
-        return requested.isEmpty() ? "; give volumeId=3 or fileId=3,01637037d6, with the comma" : "";
+        return requested.isEmpty() ? "; specify volumeId=3 or fileId=3,01637037d6, including the comma" : "";
     }
 
     private static Response notFound(String requested, String reason, MasterParameters parameters) {

@@ -93,12 +93,11 @@ public final class MasterFollowerRoutes {
 
     private Response ready() {
         if (parts.volumes.isComplete()) return Response.of(200);
-        return Response.error(503, "no leading master has told yet where the volumes are; asked are " + parts.volumes.masters());
+        return Response.error(503, "volume locations have not been received from a leader yet; configured masters: " + parts.volumes.masters());
     }
 
     private String unsupportedMessage() {
-        return "this is a master.follower, which answers lookups and nothing else; ask a master: "
-                + parts.volumes.leader().map(ServerAddress::http).orElse("one of " + parts.volumes.masters());
+        return "this is a master.follower, which only serves lookups; send the request to a master: " + parts.volumes.leader().map(ServerAddress::http).orElse("one of " + parts.volumes.masters());
     }
 
     private String status() {
@@ -116,11 +115,11 @@ public final class MasterFollowerRoutes {
     private Response page() {
         FollowerVolumeMap volumes = parts.volumes;
         HtmlPage page = new HtmlPage("Kelp master.follower " + parts.self.get().http())
-                .paragraph("This process answers lookups and nothing else. It is no member of the masters and has no vote.");
+                .paragraph("This process only serves lookups. It is not a member of the master quorum and does not" + " vote.");
         volumes.leader().ifPresentOrElse(
-                leader -> page.paragraphWithServer("It follows the master", leader.http()),
-                () -> page.badParagraph("It reaches no leading master; asked are " + volumes.masters()));
+                leader -> page.paragraphWithServer("Following master", leader.http()),
+                () -> page.badParagraph("No leader is reachable; configured masters: " + volumes.masters()));
         return page.paragraph(volumes.isComplete()
-                ? "It knows where " + volumes.count() + " volumes are." : "No master has sent it the locations of volumes yet.").response();
+                ? "Tracking the locations of " + volumes.count() + " volumes." : "No volume locations have been received from a master yet.").response();
     }
 }

@@ -17,13 +17,13 @@ final class RepairSection {
     static void addTo(HtmlPage page, AutomaticRepair repair) {
         if (repair.getPaused().isEmpty() && repair.getStuckCount() + repair.getRepairsCount() == 0) return;
         page.heading(repair.getWhat());
-        page.badParagraph(repair.getPaused().isEmpty() ? "" : "Nothing is repaired now: " + repair.getPaused());
-        list(page, "Under way", repair, RepairState.REPAIR_RUNNING);
-        list(page, "Waits, as it may mend itself", repair, RepairState.REPAIR_WAITING);
+        page.badParagraph(repair.getPaused().isEmpty() ? "" : "Repair is paused: " + repair.getPaused());
+        list(page, "In progress", repair, RepairState.REPAIR_RUNNING);
+        list(page, "Pending (grace period)", repair, RepairState.REPAIR_WAITING);
         list(page, "Postponed", repair, RepairState.REPAIR_POSTPONED);
-        if (repair.getStuckCount() > 0) page.subheading("Needs you").list(repair.getStuckList(), SHOWN);
-        list(page, "Done", repair, RepairState.REPAIR_DONE);
-        list(page, "Failed or broken off", repair, RepairState.REPAIR_FAILED, RepairState.REPAIR_CANCELLED);
+        if (repair.getStuckCount() > 0) page.subheading("Needs attention").list(repair.getStuckList(), SHOWN);
+        list(page, "Completed", repair, RepairState.REPAIR_DONE);
+        list(page, "Failed or cancelled", repair, RepairState.REPAIR_FAILED, RepairState.REPAIR_CANCELLED);
     }
 
     private static void list(HtmlPage page, String title, AutomaticRepair repair, RepairState... states) {

@@ -44,16 +44,16 @@ final class StatusPage {
         HtmlPage page = new HtmlPage("Kelp master " + leadership.address().http())
                 .table()
                 .titledRow("Version", KelpVersion.full())
-                .titledRow("Leader", leadership.leader().map(ServerAddress::http).orElse("none known"))
+                .titledRow("Leader", leadership.leader().map(ServerAddress::http).orElse("unknown"))
                 .titledRow("Term", leadership.term())
-                .titledRow("Leads for", leadership.leaderAge().toSeconds() + " s")
+                .titledRow("Leader for", leadership.leaderAge().toSeconds() + " s")
                 .titledRow("Cluster", leadership.clusterId())
                 .titledRow("Highest volume id", leadership.highestVolumeId())
                 .titledRow("Volume size limit", sizeLimitMib + " MiB")
                 .titledRow("Volume slots", free + " free of " + max)
                 .badParagraph(leadership.failure())
                 .paragraph(leadership.remark())
-                .badParagraph(waiting.isEmpty() ? "" : "It waits for " + waiting);
+                .badParagraph(waiting.isEmpty() ? "" : "Waiting: " + waiting);
         masters(page, leadership.masters());
         servers(page, nodes);
         down(page, leadership.down());
@@ -61,14 +61,14 @@ final class StatusPage {
         repairs.get().forEach(repair -> RepairSection.addTo(page, repair));
         List<String> conflicts = topology.conflicts(SHOWN_CONFLICTS);
         if (!conflicts.isEmpty()) {
-            page.badHeading("Volumes whose copies contradict each other: read, never written").list(conflicts, SHOWN_CONFLICTS);
+            page.badHeading("Volumes with conflicting replicas (read-only)").list(conflicts, SHOWN_CONFLICTS);
         }
         return page.response();
     }
 
     private static void masters(HtmlPage page, List<MemberProgress> masters) {
         if (masters.isEmpty()) return;
-        page.heading("Masters").table("Master", "Entries behind", "Last answer", "State");
+        page.heading("Masters").table("Master", "Entries behind", "Last response", "State");
         for (MemberProgress master : masters) {
             String words = master.pulse().words();
             page.row(Cell.server(master.address().http()),
@@ -80,7 +80,7 @@ final class StatusPage {
 
     private static void down(HtmlPage page, List<LeadershipStatus.DownServer> servers) {
         if (servers.isEmpty()) return;
-        page.badHeading("Volume servers that are down").table("Data center", "Rack", "Server", "Volumes", "Since");
+        page.badHeading("Offline volume servers").table("Data center", "Rack", "Server", "Volumes", "Since");
         servers.stream().limit(SHOWN_DOWN).forEach(server ->
                 page.row(server.dataCenter(), server.rack(), server.url(), server.volumes(), server.since()));
         if (servers.size() > SHOWN_DOWN) page.paragraph("and " + (servers.size() - SHOWN_DOWN) + " more");
@@ -88,7 +88,7 @@ final class StatusPage {
 
     private static void incomplete(HtmlPage page, List<LeadershipStatus.IncompleteServer> servers) {
         if (servers.isEmpty()) return;
-        page.badHeading("Volume servers that run without volumes which nobody deleted: is a disk not mounted?").table("Server", "Volumes");
+        page.badHeading("Volume servers with missing volumes (check for unmounted disks)").table("Server", "Volumes");
         servers.stream().limit(SHOWN_DOWN).forEach(server -> page.row(server.url(),
                 TopologyJson.ranges(server.missing().stream().map(MissingVolume::getVolumeId).toList())));
     }

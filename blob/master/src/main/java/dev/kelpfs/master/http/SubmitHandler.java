@@ -67,8 +67,7 @@ final class SubmitHandler {
         }
         for (String header : UNSUPPORTED) {
             if (request.headers().contains(header)) {
-                return MasterResponses.error(400, header + " has no effect here: the file is stored as a whole under a new id; nothing was"
-                        + " stored", parameters);
+                return MasterResponses.error(400, header + " is not supported here, because the whole file is stored under a new id;" + " nothing was stored", parameters);
             }
         }
         Optional<String> fault = request.query().fault().or(parameters::fault);

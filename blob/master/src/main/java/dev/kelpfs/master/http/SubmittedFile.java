@@ -43,8 +43,7 @@ record SubmittedFile(String name, String mime, String encoding, String md5, Body
         if (type.isEmpty()) throw new HttpException(400, "request Content-Type isn't multipart/form-data");
         if (Boundary.isForm(type)) return ofForm(request, Boundary.ofContentType(type));
         if (type.regionMatches(true, 0, FORM_FIELDS, 0, FORM_FIELDS.length())) {
-            throw new HttpException(400, "a body of type " + FORM_FIELDS
-                    + " holds no file; send it as multipart/form-data (curl -F file=@name) or with the Content-Type of the file");
+            throw new HttpException(400, "a body of type " + FORM_FIELDS + " cannot contain a file; send it as multipart/form-data (curl -F file=@name) or with the" + " file's Content-Type");
         }
         PartHeaders headers = PartHeaders.of(request.header(HttpHeaderNames.CONTENT_DISPOSITION)
                 .map(text -> Map.of("content-disposition", text)).orElse(Map.of()));
@@ -55,7 +54,7 @@ record SubmittedFile(String name, String mime, String encoding, String md5, Body
     private static SubmittedFile ofForm(Request request, Boundary boundary) throws IOException {
         MultipartReader parts = new MultipartReader(request.body(), boundary, MultipartLimits.defaults());
         PartHeaders first = parts.nextPart()
-                .orElseThrow(() -> new HttpException(400, "the multipart body has no part; expected one with the file"));
+                .orElseThrow(() -> new HttpException(400, "the multipart body has no parts; expected a part containing the file"));
         if (first.fileName().isPresent()) return ofPart(request, first, onlyFile(parts));
         FileFormRules.requireOtherField(first);
         byte[] nameless = readNameless(parts);
@@ -93,8 +92,7 @@ record SubmittedFile(String name, String mime, String encoding, String md5, Body
             bytes.write(buffer.array(), 0, buffer.position());
             buffer.clear();
             if (bytes.size() > MAX_NAMELESS_BYTES) {
-                throw new HttpException(400, "the first part of the form has no file name and more than " + MAX_NAMELESS_BYTES
-                        + " bytes; give the file a name (filename=\"...\" in its Content-Disposition)");
+                throw new HttpException(400, "the first form part has no file name and exceeds " + MAX_NAMELESS_BYTES + " bytes; give the file a name (filename=\"...\" in its Content-Disposition)");
             }
         }
         return bytes.toByteArray();

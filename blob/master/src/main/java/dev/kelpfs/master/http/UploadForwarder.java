@@ -100,7 +100,7 @@ public final class UploadForwarder implements AutoCloseable {
             // Created here, because this is slow compared with the start of a master, but not compared with an upload.
             json = new ObjectMapper().readTree(answer.body());
         } catch (JacksonException unreadable) {
-            throw new IOException("upload to " + target + ": answer " + answer.statusCode() + " is not JSON", unreadable);
+            throw new IOException("upload to " + target + ": the " + answer.statusCode() + " response is not JSON", unreadable);
         }
         if (answer.statusCode() >= SUCCESS_END || json.hasNonNull("error")) {
             throw new IOException("upload to " + target + ": " + answer.statusCode() + " " + json.path("error").asString(""));
@@ -185,6 +185,6 @@ public final class UploadForwarder implements AutoCloseable {
     }
 
     static String tooLarge(long maxBytes) {
-        return "file over the limited " + maxBytes + " bytes; take an id from /dir/assign and upload to its url, in chunks if need be";
+        return "file over the limited " + maxBytes + " bytes; get an id from /dir/assign and upload to its url, in chunks if necessary";
     }
 }

@@ -46,7 +46,7 @@ final class VacuumHandler {
             boolean failed = summary.filter(known -> !known.failures().isEmpty()).isPresent();
             return failed ? MasterResponses.error(500, summary.get().describe(), parameters) : status.apply(parameters);
         } catch (ExecutionException bug) {
-            throw new IllegalStateException("the sweep failed", bug.getCause());
+            throw new IllegalStateException("vacuum sweep failed", bug.getCause());
         }
     }
 
@@ -54,8 +54,7 @@ final class VacuumHandler {
     private static void requireWholeCluster(MasterParameters parameters) {
         for (String name : List.of("collection", "dataCenter", "dataNode", "rack", "volumeId")) {
             if (parameters.text(name).isEmpty()) continue;
-            throw new IllegalArgumentException(name + " has no effect here, where all volumes are compacted; volume.vacuum of weed shell"
-                    + " takes single ones; nothing was done");
+            throw new IllegalArgumentException(name + " is not supported by this endpoint, which compacts all volumes; nothing was done;" + " use volume.vacuum in weed shell for individual volumes");
         }
     }
 
@@ -68,7 +67,7 @@ final class VacuumHandler {
             throw new IllegalArgumentException("garbageThreshold " + text + " is not a valid float number", unreadable);
         }
         if (!(threshold >= 0 && threshold <= 1)) {
-            throw new IllegalArgumentException("garbageThreshold " + text + " is not a valid float number: it is a share from 0 to 1");
+            throw new IllegalArgumentException("garbageThreshold " + text + " is not a valid float number: must be between 0 and 1");
         }
         return threshold;
     }

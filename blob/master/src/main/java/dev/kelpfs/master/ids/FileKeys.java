@@ -77,7 +77,7 @@ public final class FileKeys {
      * @return the first key; empty if none are reserved, in which case a block is requested
      */
     public OptionalLong take(long count) {
-        if (count < 1 || count > MAX_COUNT) throw new IllegalArgumentException("1 to " + MAX_COUNT + " keys at a time, not " + count);
+        if (count < 1 || count > MAX_COUNT) throw new IllegalArgumentException("key count must be between 1 and " + MAX_COUNT + ", got " + count);
         while (true) {
             Numbering.Block block = current;
             long first = block.take(count);
@@ -100,8 +100,7 @@ public final class FileKeys {
             boolean mayRepeat = current.mayGiveOutUpTo(key) || (nextBlock != null && nextBlock.mayGiveOutUpTo(key));
             if (key <= highWaterMark && !mayRepeat) return;
             floor = Math.max(highWaterMark, key);
-            LOG.warn("A volume server has the file key {}, which this master has not given out yet: the state of this master is older"
-                    + " than the volumes, or they are from another cluster. New keys start {} above {}", key, JUMP_KEYS, floor);
+            LOG.warn("A volume server reported file key {}, which this master has not allocated: the master state" + " is older than the volumes, or the volumes belong to another cluster. New keys start {} above" + " {}", key, JUMP_KEYS, floor);
             highWaterMark = floor;
             generation++;
             current = USED_UP;
@@ -172,7 +171,7 @@ public final class FileKeys {
         lock.lock();
         try {
             // Every request retries while there are no keys, but one log line is enough.
-            if (!problem.isEmpty() && !problemLogged) LOG.error("No file keys could be reserved: {}", problem);
+            if (!problem.isEmpty() && !problemLogged) LOG.error("Failed to reserve file keys: {}", problem);
             problemLogged = !problem.isEmpty();
             if (expectedGeneration != generation) return;
             fetching = false;

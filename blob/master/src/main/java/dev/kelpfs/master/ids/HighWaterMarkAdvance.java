@@ -54,7 +54,7 @@ final class HighWaterMarkAdvance {
     private CompletableFuture<ApplyResult> propose(long floor) {
         CompletableFuture<ApplyResult> proposed = log.propose(command.apply(floor));
         proposed.whenComplete((applied, failed) -> {
-            if (failed != null) LOG.error("{} could not be raised above {}; retrying", ids, floor, failed);
+            if (failed != null) LOG.error("{} could not be advanced past {}; retrying", ids, floor, failed);
         });
         return proposed;
     }

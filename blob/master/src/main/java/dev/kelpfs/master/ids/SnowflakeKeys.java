@@ -34,7 +34,7 @@ public record SnowflakeKeys(int node, InstantSource clock) implements Numbering 
 
     public SnowflakeKeys {
         if (node < 0 || node > MAX_NODE) {
-            throw new IllegalArgumentException("the node number of a snowflake must be 0 to " + MAX_NODE + ", got " + node);
+            throw new IllegalArgumentException("snowflake node id must be between 0 and " + MAX_NODE + ", got " + node);
         }
     }
 

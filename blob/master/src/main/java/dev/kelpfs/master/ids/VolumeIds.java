@@ -44,7 +44,7 @@ public final class VolumeIds {
             applied = log.propose(StateCommands.reserveVolumeIds(count, highWaterMark.get())).get();
         } catch (ExecutionException failed) {
             if (failed.getCause() instanceof NotCommittedException known) throw known;
-            throw new IllegalStateException("the log failed in an unknown way", failed);
+            throw new IllegalStateException("unexpected state log failure", failed);
         }
         if (applied instanceof ApplyResult.VolumeIdsReserved(long first, int reserved)) {
             highWaterMark.accumulateAndGet(first + reserved - 1, Math::max);
@@ -53,7 +53,7 @@ public final class VolumeIds {
             return ids;
         }
         throw new NotCommittedException(
-                applied instanceof ApplyResult.Refused(var reason) ? reason : "volume ids were not reserved: " + applied);
+                applied instanceof ApplyResult.Refused(var reason) ? reason : "failed to reserve volume ids: " + applied);
     }
 
     /** Notes a volume id that a heartbeat showed. */
@@ -67,8 +67,7 @@ public final class VolumeIds {
             return;
         }
         sawForeign = true;
-        LOG.warn("A volume server has volume {}, which is above all assigned ids ({}): the state of this master is older than the"
-                + " volumes, or they are from another cluster. New ids start above {}", id, before, id + JUMP_IDS);
+        LOG.warn("A volume server reported volume {}, which is above the highest allocated id ({}): the master" + " state is older than the volumes, or the volumes belong to another cluster. New ids start above {}", id, before, id + JUMP_IDS);
         skip(id);
     }
 

@@ -149,7 +149,7 @@ public final class AdminLocks {
     private static void checkName(String name) {
         if (name.length() > MAX_NAME_CHARS) {
             throw new IllegalArgumentException(
-                    "the name of a lock has at most " + MAX_NAME_CHARS + " characters, this one " + name.length());
+                    "lock name must be at most " + MAX_NAME_CHARS + " characters, got " + name.length());
         }
     }
 

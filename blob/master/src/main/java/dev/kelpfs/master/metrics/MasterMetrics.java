@@ -38,14 +38,14 @@ public final class MasterMetrics {
     /** Registers the metrics that need no other parts. A registry can have only one master. */
     public MasterMetrics(PrometheusRegistry registry, Instant start) {
         this.registry = registry;
-        heartbeats = plainCounter("received_heartbeats", "heartbeats by content");
+        heartbeats = plainCounter("received_heartbeats", "heartbeats received, by type");
         Counter creations = Counter.builder().name(PREFIX + "volume_creation_total").help("volume creations by result")
                 .labelNames("result").withoutExemplars().register(registry);
         created = creations.labelValues("success");
         failedCreations = creations.labelValues("failure");
-        slowClients = plainCounter("broadcast_to_full", "streams closed because the client read too slowly").series(Labels.EMPTY);
+        slowClients = plainCounter("broadcast_to_full", "streams closed because the client was too slow").series(Labels.EMPTY);
         failedAssignments = plainCounter("pick_for_write_error", "assignments that found no writable volume").series(Labels.EMPTY);
-        Gauge.builder().name(PREFIX + "start_time_seconds").help("when this master started").withoutExemplars().register(registry)
+        Gauge.builder().name(PREFIX + "start_time_seconds").help("start time of this master in seconds since the epoch").withoutExemplars().register(registry)
                 .set(start.getEpochSecond() + start.getNano() / NANOS_PER_SECOND);
         Gauge.builder().name("SeaweedFS_build_info").help("version and platform").withoutExemplars()
                 .labelNames("version", "commit", "sizelimit", "goos", "goarch").register(registry)
@@ -60,15 +60,15 @@ public final class MasterMetrics {
 
     /** Asks for leadership and layouts whenever the metrics are read. */
     public void watch(BooleanSupplier leads, Supplier<List<LayoutUse>> layouts) {
-        GaugeWithCallback.builder().name(PREFIX + "is_leader").help("1 on the leader")
+        GaugeWithCallback.builder().name(PREFIX + "is_leader").help("1 if this master is the leader")
                 .callback(gauge -> gauge.call(leads.getAsBoolean() ? 1 : 0)).register(registry);
         // Together, because a look at the volumes of a large cluster takes a while.
         MultiCollector ofLayouts = () -> {
             List<LayoutUse> now = layouts.get();
             return new MetricSnapshots(
-                    perLayout("volume_layout_writable", "volumes that may be written", now, LayoutUse::writable),
+                    perLayout("volume_layout_writable", "writable volumes", now, LayoutUse::writable),
                     perLayout("volume_layout_crowded", "writable volumes that are nearly full", now, LayoutUse::crowded),
-                    perLayout("under_replicated_volumes", "volumes with too few copies", now, LayoutUse::underReplicated));
+                    perLayout("under_replicated_volumes", "under-replicated volumes", now, LayoutUse::underReplicated));
         };
         registry.register(ofLayouts);
     }
@@ -81,7 +81,7 @@ public final class MasterMetrics {
 
     /** Registers a metric for the volumes with too few, too many or conflicting copies. */
     public void watchDefects(Supplier<List<VolumeView>> volumes) {
-        GaugeWithCallback.builder().name(PREFIX + "replica_placement_mismatch").help("1 for a volume with too few or too many copies")
+        GaugeWithCallback.builder().name(PREFIX + "replica_placement_mismatch").help("1 for each under- or over-replicated volume")
                 .labelNames("collection", "id")
                 .callback(gauge -> volumes.get().forEach(volume ->
                         gauge.call(1, volume.key().collection().text(), volume.id().toString())))

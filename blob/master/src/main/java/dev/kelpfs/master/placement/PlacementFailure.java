@@ -27,9 +27,7 @@ final class PlacementFailure {
         }
         if (!constraints.dataCenter().isEmpty()
                 && known.stream().noneMatch(candidate -> candidate.dataCenter().equals(constraints.dataCenter()))) {
-            return new PlacementResult.Impossible("data center " + constraints.dataCenter() + " not found in topology"
-                    + (isHardDisk(constraints) ? "" : " among servers with " + constraints.diskType() + " disks") + "; known "
-                    + names(known, CandidateNode::dataCenter) + "; start a volume server with -dataCenter=" + constraints.dataCenter());
+            return new PlacementResult.Impossible("data center " + constraints.dataCenter() + " not found in topology" + (isHardDisk(constraints) ? "" : " among servers with " + constraints.diskType() + " disks") + "; known data centers: " + names(known, CandidateNode::dataCenter) + "; start a volume server with -dataCenter=" + constraints.dataCenter());
         }
         List<CandidateNode> mainCandidates = known.stream().filter(constraints::admits).toList();
         if (mainCandidates.isEmpty()) return new PlacementResult.Impossible(noMainCandidate(known, constraints));
@@ -46,15 +44,13 @@ final class PlacementFailure {
         }
         int servers = mainCandidates.stream().mapToInt(main -> sameRack(known, main).size()).max().orElse(0);
         if (servers <= replication.otherServers()) {
-            return new PlacementResult.Impossible(tooFew(constraints, replication.otherServers() + 1, "servers on one rack", servers,
+            return new PlacementResult.Impossible(tooFew(constraints, replication.otherServers() + 1, "servers in one rack", servers,
                     "start another volume server"));
         }
         boolean together = mainCandidates.stream().anyMatch(main -> sameRack(known, main).size() > replication.otherServers()
                 && distinct(sameCenter(known, main), CandidateNode::rack).size() > replication.otherRacks());
         if (!together) {
-            return new PlacementResult.Impossible(requirement(constraints) + " needs " + (replication.otherRacks() + 1)
-                    + " racks and " + (replication.otherServers() + 1) + " servers on one of them in the same data center,"
-                    + " and no data center has both; start a volume server there");
+            return new PlacementResult.Impossible(requirement(constraints) + " needs a data center with " + (replication.otherRacks() + 1) + " racks and " + (replication.otherServers() + 1) + " servers in one of those racks, but no data center has both; start another volume server there");
         }
         List<CandidateNode> availableSoon = known.stream().filter(candidate -> candidate.isAvailable() || candidate.mayBecomeAvailable())
                 .toList();
@@ -62,18 +58,13 @@ final class PlacementFailure {
             return PlacementResult.Unavailable.ofServers(unavailabilityReasons(availableSoon));
         }
         long free = known.stream().filter(CandidateNode::isAvailable).count();
-        return new PlacementResult.NoSlots(requirement(constraints) + " needs "
-                + (replication.copies() == 1 ? "a server with a free slot"
-                        : replication.copies() + " servers with a free slot that match the replication")
-                + ", and of " + known.size() + " known " + free + (free == 1 ? " has one" : " have one")
-                + inMaintenance(known) + "; start a volume server, free space if its disk is full, or allow more volumes on one"
-                + " (-max of weed volume, -volume.max of weed server)");
+        return new PlacementResult.NoSlots(requirement(constraints) + " needs " + (replication.copies() == 1 ? "a server with a free slot"
+                        : replication.copies() + " suitably placed servers with a free slot") + ", but " + free + " of " + known.size() + " known servers" + (free == 1 ? " has one" : " have one") + inMaintenance(known) + "; start a volume server, free up space if a disk is full, or raise the volume limit (weed volume" + " -max, weed server -volume.max)");
     }
 
     private static List<String> unavailabilityReasons(List<CandidateNode> candidates) {
         return candidates.stream().flatMap(candidate -> switch (candidate.unavailability()) {
-            case UnavailabilityReason.Silent(var quiet) -> Stream.of("volume server " + candidate.nodeId() + " has sent no heartbeat for "
-                    + quiet.toSeconds() + " s; if it is gone, start it again, or another one");
+            case UnavailabilityReason.Silent(var quiet) -> Stream.of("volume server " + candidate.nodeId() + " has not sent a heartbeat for " + quiet.toSeconds() + " s; if it is down, restart or replace it");
             case UnavailabilityReason.Unresponsive(var reason) -> Stream.of(reason);
             case UnavailabilityReason.Maintenance(), UnavailabilityReason.None() -> Stream.<String>empty();
         }).toList();

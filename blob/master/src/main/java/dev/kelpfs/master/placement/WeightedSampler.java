@@ -17,7 +17,7 @@ final class WeightedSampler {
             drawn -= weight.applyAsLong(item);
             if (drawn < 0) return item;
         }
-        throw new IllegalStateException("weights changed while drawing");
+        throw new IllegalStateException("weights changed during sampling");
     }
 
     /** Chooses several different items, in the order drawn. */

@@ -63,11 +63,11 @@ public final class FailedWriteReports implements AutoCloseable {
             ServerAddress address = VolumeServerCalls.address(suspect.location());
             // The first failure may be that of an old connection. The second ping opens a new one.
             if (refusesConnections(address) && refusesConnections(address) && !closed
-                    && topology.removeSuspect(suspect, "a client could not write to it, and it refuses connections")) {
-                LOG.warn("Volume server {} was removed: a client could not write to it, and it refuses connections", address);
+                    && topology.removeSuspect(suspect, "a client reported a failed write and the server refuses connections")) {
+                LOG.warn("Removed volume server {}: a client reported a failed write and the server refuses" + " connections", address);
             }
         } catch (IllegalArgumentException noAddress) {
-            LOG.warn("Volume server {} cannot be pinged: {}", suspect.location().nodeId(), noAddress.getMessage());
+            LOG.warn("Cannot ping volume server {}: {}", suspect.location().nodeId(), noAddress.getMessage());
         } finally {
             finished(suspect.location().nodeId());
         }

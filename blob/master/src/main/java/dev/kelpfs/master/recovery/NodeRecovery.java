@@ -105,7 +105,7 @@ public final class NodeRecovery implements AutoCloseable {
                 if (refutation.isEmpty()) {
                     responses.add(node.getId(), true);
                 } else {
-                    LOG.info("Volume server {} was up under the previous leader, but is down now: {}",
+                    LOG.info("Volume server {} was up under the previous leader but is now down: {}",
                             node.getAddress(), refutation);
                     topology.removeUnconfirmed(node.getId(), refutation);
                     return;
@@ -129,17 +129,17 @@ public final class NodeRecovery implements AutoCloseable {
         try {
             pings.await(node);
             topology.markReachable(node.getId());
-            return since.compareTo(MAX_WAIT) < 0 ? "" : "it answers, but opened no stream within " + MAX_WAIT.toSeconds() + " s";
+            return since.compareTo(MAX_WAIT) < 0 ? "" : "responds to pings but opened no heartbeat stream within " + MAX_WAIT.toSeconds() + " s";
         } catch (StatusRuntimeException failed) {
             if (isResponse(failed.getStatus())) {
                 topology.markReachable(node.getId());
-                return since.compareTo(MAX_WAIT) < 0 ? "" : "it opened no stream within " + MAX_WAIT.toSeconds() + " s";
+                return since.compareTo(MAX_WAIT) < 0 ? "" : "opened no heartbeat stream within " + MAX_WAIT.toSeconds() + " s";
             }
-            if (ConnectFailures.isUnconnected(failed.getStatus())) return "it refuses connections";
+            if (ConnectFailures.isUnconnected(failed.getStatus())) return "connection refused";
             Duration limit = node.getKelp() ? silence : MAX_WAIT;
-            return since.compareTo(limit) < 0 ? "" : "it is silent: " + failed.getStatus().getCode();
+            return since.compareTo(limit) < 0 ? "" : "no response: " + failed.getStatus().getCode();
         } catch (IllegalArgumentException noAddress) {
-            return "its address cannot be read: " + noAddress.getMessage();
+            return "invalid address: " + noAddress.getMessage();
         }
     }
 

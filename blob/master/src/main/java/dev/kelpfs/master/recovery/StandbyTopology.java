@@ -37,7 +37,7 @@ public final class StandbyTopology implements AutoCloseable {
         this.settings = settings;
         this.ticker = ticker;
         this.prepared = new LiveTopology(settings, ticker);
-        this.task = new PeriodicTask("preparing the topology for the next election",
+        this.task = new PeriodicTask("standby topology refresh",
                 Thread.ofVirtual().name("kelp-master-standby").factory(), ticker, PAUSE, this::updateIfFollowing);
     }
 
@@ -57,7 +57,7 @@ public final class StandbyTopology implements AutoCloseable {
             Registry.UpNodes now = log.read(state -> state.registry().upNodes());
             Map<String, Long> before = now.registry() == known.registry() ? known.changes() : Map.of();
             known.changes().keySet().stream().filter(id -> !now.changes().containsKey(id))
-                    .forEach(id -> prepared.removeUnconfirmed(id, "it is not up any more"));
+                    .forEach(id -> prepared.removeUnconfirmed(id, "no longer up"));
             now.changes().forEach((id, change) -> {
                 if (!change.equals(before.get(id))) copy(id);
             });

@@ -79,8 +79,7 @@ public final class FilerNames {
     }
 
     private static void warnOfTooMany(RegisteredFiler filer, int known) {
-        LOG.warn("Filer {} is not remembered while it is away, because {} others are; see cluster.ps, and remove those that do not"
-                + " come back by cluster.forget -filer=<host:port>", describe(filer), known);
+        LOG.warn("Filer {} will not be tracked while offline because {} filers are already tracked;" + " check cluster.ps and remove retired filers with cluster.forget -filer=<host:port>", describe(filer), known);
     }
 
     /** All names that were ever served, but for those that somebody removed. */
@@ -116,7 +115,7 @@ public final class FilerNames {
             awaitProposed();
             named = named(filer);
         }
-        if (named.isEmpty()) throw new IOException("no filer " + filer + " is known; cluster.ps lists those that are away");
+        if (named.isEmpty()) throw new IOException("unknown filer " + filer + "; run cluster.ps to list offline filers");
         List<RegisteredFiler> away = named.stream().filter(names -> !names.getServed()).map(KnownNames::getFiler).toList();
         if (away.isEmpty()) {
             throw new IOException("filer " + filer + " is connected; stop it first",
@@ -133,7 +132,7 @@ public final class FilerNames {
             removal.get();
         } catch (ExecutionException failed) {
             Throwable cause = Objects.requireNonNullElse(failed.getCause(), failed);
-            throw new IOException("the change could not be committed: " + cause.getMessage(), failed);
+            throw new IOException("failed to commit the change: " + cause.getMessage(), failed);
         } finally {
             synchronized (this) {
                 keys.forEach(removed::remove);
@@ -153,7 +152,7 @@ public final class FilerNames {
         try {
             last.get();
         } catch (ExecutionException uncommitted) {
-            LOG.debug("what was known of filers was not committed", uncommitted);
+            LOG.debug("filer registry change was not committed", uncommitted);
         }
     }
 
@@ -187,7 +186,7 @@ public final class FilerNames {
     }
 
     private static String describe(RegisteredFiler filer) {
-        return http(filer) + (filer.getGroup().isEmpty() ? "" : " of group " + filer.getGroup());
+        return http(filer) + (filer.getGroup().isEmpty() ? "" : " in group " + filer.getGroup());
     }
 
     /** Filers of SeaweedFS may give any text as their address. */

@@ -52,7 +52,7 @@ public final class MovedServers {
         long now = clock.instant().getEpochSecond();
         List<MissingVolume> missing = log.read(state -> volumes(state.registry(), node.getId(), successor, now)).stream()
                 .filter(topology::isMissed).toList();
-        LOG.info("Volume server {} came back as {}; its old entry is removed", node.getId(), successor);
+        LOG.info("Volume server {} rejoined as {}; removing its old entry", node.getId(), successor);
         // The log keeps this order. What fails is tried again by the next check.
         StateCommands.changesOfRegistry(ChangeRegistry.newBuilder().addAllMissing(missing).build()).forEach(log::propose);
         last = log.propose(StateCommands.forget(node.getId()));

@@ -52,7 +52,7 @@ public final class NodeRemoval {
     public int forget(String url, boolean force) throws IOException, InterruptedException {
         RegisteredNode node = registered(url);
         if (topology.location(node.getId()).isPresent()) {
-            throw new IOException("volume server " + url + " is connected; stop it first, and repeat this when cluster.ps says it is down");
+            throw new IOException("volume server " + url + " is connected; stop it first and retry once cluster.ps shows it as down");
         }
         if (!force) checkSafeToForget(node);
         int volumes = log.read(state -> state.registry().volumes(node.getId()));
@@ -60,8 +60,7 @@ public final class NodeRemoval {
         // The server may have connected just now.
         registryUpdater.compare(node.getId());
         if (log.read(state -> state.registry().node(node.getId())).isPresent()) {
-            throw new IOException("volume server " + url + " came back, or is not marked as down yet, and was not forgotten;"
-                    + " look at cluster.ps, and repeat this if it says that it is down");
+            throw new IOException("volume server " + url + " was not removed: it reconnected or is not yet marked down;" + " retry if cluster.ps shows it as down");
         }
         return volumes;
     }
@@ -78,8 +77,7 @@ public final class NodeRemoval {
         boolean isConnected = topology.location(node.getId()).isPresent();
         // What is given up before it is recorded as missing would be missing again a moment later.
         if (isConnected && !(topology.hasCompleteShards(node.getId()) && registryUpdater.isCurrent(node.getId()))) {
-            throw new IOException("volume server " + url + " connected a moment ago;"
-                    + " try again in ten seconds, when it is known what it lacks");
+            throw new IOException("volume server " + url + " has just connected and its missing volumes are not known yet; retry in ten seconds");
         }
         List<MissingVolume> missing = log.read(state -> List.copyOf(state.registry().missing(node.getId())));
         ChangeRegistry.Builder change = ChangeRegistry.newBuilder();
@@ -90,7 +88,7 @@ public final class NodeRemoval {
 
     private RegisteredNode registered(String url) throws IOException {
         return log.read(state -> find(state.registry(), url)).orElseThrow(() -> new IOException(
-                "no volume server " + url + " is known; cluster.ps lists those that are down"));
+                "unknown volume server " + url + "; run cluster.ps to list servers that are down"));
     }
 
     private void commit(MasterCommand command) throws IOException, InterruptedException {
@@ -98,21 +96,19 @@ public final class NodeRemoval {
             log.propose(command).get();
         } catch (ExecutionException failed) {
             Throwable cause = Objects.requireNonNullElse(failed.getCause(), failed);
-            throw new IOException("the change could not be committed: " + cause.getMessage(), failed);
+            throw new IOException("failed to commit the change: " + cause.getMessage(), failed);
         }
     }
 
     private void checkSafeToForget(RegisteredNode node) throws IOException {
         if (responds(node)) {
-            throw new IOException("volume server " + node.getAddress() + " answers, so it is not gone: stop it, or see why it finds no"
-                    + " master; -force forgets it all the same");
+            throw new IOException("volume server " + node.getAddress() + " is still responding; stop it or check why it cannot reach a master, or use -force to remove" + " it anyway");
         }
         List<String> only = log.read(state -> onlyCopies(state.registry(), node.getId()));
         if (only.isEmpty()) return;
         String named = only.stream().limit(MAX_NAMED).collect(Collectors.joining(", "));
         String more = only.size() > MAX_NAMED ? " and " + (only.size() - MAX_NAMED) + " more" : "";
-        throw new IOException("no server that is up has the volumes " + named + more + " of volume server " + node.getAddress()
-                + ": start it again, or bring its directories to another server; -force gives these volumes up");
+        throw new IOException("no live server has volumes " + named + more + " from volume server " + node.getAddress() + "; restart it or move its directories to another server, or use -force to abandon these volumes");
     }
 
     /**
@@ -139,10 +135,10 @@ public final class NodeRemoval {
         Stream<String> unserved = registry.node(nodeId).stream()
                 .flatMap(node -> node.getUnservedVolumesList().stream())
                 .filter(volume -> !hasOtherReplica(registry, volume, nodeId))
-                .map(volume -> Integer.toUnsignedString(volume) + " (not served there)");
+                .map(volume -> Integer.toUnsignedString(volume) + " (not served by this server)");
         Stream<String> missing = registry.missing(nodeId).stream()
                 .filter(volume -> !hasOtherReplica(registry, volume.getVolumeId(), nodeId))
-                .map(volume -> Integer.toUnsignedString(volume.getVolumeId()) + " (missing there)");
+                .map(volume -> Integer.toUnsignedString(volume.getVolumeId()) + " (missing from this server)");
         return Stream.of(whole, shards, unserved, missing).flatMap(each -> each).toList();
     }
 

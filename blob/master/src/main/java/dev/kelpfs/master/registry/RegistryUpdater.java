@@ -227,8 +227,7 @@ public final class RegistryUpdater implements AutoCloseable {
         try {
             for (MasterCommand part : StateCommands.changesOfRegistry(change.build())) log.propose(part).get();
         } catch (ExecutionException failed) {
-            LOG.warn("Could not commit {} changed and {} removed replicas to the registry, retrying; new volumes stay unused until"
-                    + " then: {}",
+            LOG.warn("Failed to commit {} changed and {} removed replicas to the registry, retrying;" + " new volumes are not writable until this succeeds: {}",
                     change.getReplicasCount(), change.getRemovedReplicasCount(), String.valueOf(failed.getCause()));
             return false;
         }
@@ -246,8 +245,7 @@ public final class RegistryUpdater implements AutoCloseable {
         Map<String, List<String>> missing = changed.stream().filter(volume -> volume.getSinceEpochSeconds() > 0)
                 .collect(Collectors.groupingBy(MissingVolume::getNodeId,
                         Collectors.mapping(volume -> Integer.toUnsignedString(volume.getVolumeId()), Collectors.toList())));
-        missing.forEach((server, volumes) -> LOG.warn("Volume server {} is connected without {} of its volumes, though nobody deleted them:"
-                + " {}{}. Is a disk not mounted there? Mount it and restart the server",
+        missing.forEach((server, volumes) -> LOG.warn("Volume server {} is connected but missing {} volumes that were never deleted: {}{}. If a disk is" + " not mounted, mount it and restart the server",
                 server, volumes.size(), String.join(", ", volumes.subList(0, Math.min(volumes.size(), MAX_NAMED))),
                 volumes.size() > MAX_NAMED ? ", ..." : ""));
     }

@@ -83,7 +83,7 @@ public final class AutoRepair implements AutoCloseable {
         this.schedule = new RepairSchedule(settings);
         this.comparison = new CopyComparison(
                 new VolumeDigests(channels, random), new CopyReconciler(channels, random), ticker, settings);
-        this.task = new PeriodicTask("checking the replicas of volumes", Thread.ofVirtual().name("kelp-master-repair").factory(),
+        this.task = new PeriodicTask("replica repair scan", Thread.ofVirtual().name("kelp-master-repair").factory(),
                 ticker, BETWEEN_LOOKS, this::look);
     }
 
@@ -117,7 +117,7 @@ public final class AutoRepair implements AutoCloseable {
             return;
         }
         switch (RepairLock.take(locks, ticker)) {
-            case RepairLock.Attempt.Refused(var holder) -> list.plan("an administrator has the lock: " + holder, planned, stuck);
+            case RepairLock.Attempt.Refused(var holder) -> list.plan("admin lock is held by " + holder, planned, stuck);
             case RepairLock.Attempt.Taken(var lock) -> {
                 try (lock) {
                     list.plan("", planned, stuck);
@@ -163,7 +163,7 @@ public final class AutoRepair implements AutoCloseable {
         }
         switch (RepairLock.take(locks, ticker)) {
             case RepairLock.Attempt.Refused(var holder) ->
-                list.plan("an administrator has the lock: " + holder, planned, comparison.stuck());
+                list.plan("admin lock is held by " + holder, planned, comparison.stuck());
             case RepairLock.Attempt.Taken(var lock) -> {
                 try (lock) {
                     list.plan("", planned, comparison.stuck());
@@ -172,7 +172,7 @@ public final class AutoRepair implements AutoCloseable {
                         if (!control.mayBeginShort(list, volume.id())) continue;
                         list.begin(PlannedRepair.ofDifferentCopies(volume), Optional.empty());
                         CopyReconciler.Result result = comparison.reconcile(volume);
-                        LOG.info("Repair of copies with different files: {}", result.text());
+                        LOG.info("Replica reconciliation: {}", result.text());
                         list.end(volume.id(), result.equal(), result.text());
                     }
                 }

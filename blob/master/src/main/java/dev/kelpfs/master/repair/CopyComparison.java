@@ -90,7 +90,7 @@ final class CopyComparison {
             else failures.put(volume.id(), new Failure(state, result.text()));
             return result;
         } catch (StepFailedException failed) {
-            String reason = "volume " + volume.id() + ": its copies differ, and could not be made equal: " + failed.getMessage();
+            String reason = "volume " + volume.id() + ": failed to reconcile diverged replicas: " + failed.getMessage();
             failures.put(volume.id(), new Failure(state, reason));
             return new CopyReconciler.Result(false, reason);
         }

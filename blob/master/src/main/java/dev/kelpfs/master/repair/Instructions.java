@@ -26,8 +26,7 @@ record Instructions(RepairInstructions message, Map<VolumeId, Long> postponed) {
     /** Why nothing is repaired; empty if that is not paused. */
     Optional<String> pauseReason() {
         if (message.getPausedEpochSeconds() == 0) return Optional.empty();
-        return Optional.of(message.getPausedBy() + " paused all repairs at " + Instant.ofEpochSecond(message.getPausedEpochSeconds())
-                + "; cluster.repairs -resume lets them go on");
+        return Optional.of("all repairs paused by " + message.getPausedBy() + " at " + Instant.ofEpochSecond(message.getPausedEpochSeconds()) + "; resume with cluster.repairs -resume");
     }
 
     boolean isPaused() {

@@ -24,12 +24,10 @@ public final class NetworkLoss {
     public static Optional<String> pauseReason(Collection<String> up, Collection<String> down) {
         int all = up.size() + down.size();
         if (down.size() * PART > all) {
-            return Optional.of(down.size() + " of " + all + " volume servers are gone, more than a third: this looks like a network that "
-                    + "failed; it goes on when they are back, or forgotten by cluster.forget");
+            return Optional.of(down.size() + " of " + all + " volume servers are down (more than a third), suspected network failure;" + " repair resumes when they reconnect or are removed with cluster.forget");
         }
         Set<String> lost = new HashSet<>(down);
         lost.removeAll(Set.copyOf(up));
-        return lost.stream().sorted().findFirst().map(center -> "all volume servers of data center " + center
-                + " are gone: this looks like a network that failed; it goes on when one is back, or they are forgotten by cluster.forget");
+        return lost.stream().sorted().findFirst().map(center -> "all volume servers in data center " + center + " are down, suspected network failure; repair resumes when one reconnects or they are removed with" + " cluster.forget");
     }
 }

@@ -30,6 +30,6 @@ record PlannedRepair(VolumeId volume, String source, String target, long bytes, 
     }
 
     static PlannedRepair ofDifferentCopies(ReplicatedVolume volume) {
-        return new PlannedRepair(volume.id(), "", "", 0, true, () -> "the copies of volume " + volume.id() + " differ");
+        return new PlannedRepair(volume.id(), "", "", 0, true, () -> "replicas of volume " + volume.id() + " have diverged");
     }
 }

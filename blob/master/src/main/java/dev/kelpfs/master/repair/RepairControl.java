@@ -40,9 +40,9 @@ public final class RepairControl {
         this.log = log;
         this.ticker = ticker;
         this.clock = clock;
-        String notYet = settings.isEnabled() ? "this master leads since a moment, and looks for what is missing soon"
-                : "the masters were started with -repairAfter=0";
-        this.copies = new RepairList("Copies of volumes", notYet, ticker, clock);
+        String notYet = settings.isEnabled() ? "leader just elected; first repair scan pending"
+                : "disabled by -repairAfter=0 on the masters";
+        this.copies = new RepairList("Replicated volumes", notYet, ticker, clock);
         this.shards = new RepairList("Erasure-coded volumes", notYet, ticker, clock);
     }
 
@@ -86,47 +86,46 @@ public final class RepairControl {
             case BYTES_PER_SECOND -> limit(request.getBytesPerSecond());
             case FIRST -> first(new VolumeId(request.getFirst()));
             case POSTPONE -> postpone(request.getPostpone());
-            case CHANGE_NOT_SET -> throw new IOException("this release does not know what is to be changed about repairs");
+            case CHANGE_NOT_SET -> throw new IOException("requested repair change is not supported by this release");
         };
     }
 
     private synchronized void commit(Function<Instructions, RepairInstructions> change) throws IOException {
-        CommitWaiter.now(log, StateCommands.instructRepairs(change.apply(told())), "the repairs go on as before");
+        CommitWaiter.now(log, StateCommands.instructRepairs(change.apply(told())), "repair settings are unchanged");
     }
 
     private String pause(String by) throws IOException {
-        if (told().pauseReason().isPresent()) return "nothing has changed: " + told().pauseReason().get();
+        if (told().pauseReason().isPresent()) return "no change: " + told().pauseReason().get();
         String name = by.isBlank() ? "somebody" : by.substring(0, Math.min(by.length(), LONGEST_NAME));
         commit(told -> told.paused(clock.instant().getEpochSecond(), name));
         int running = copies.countRunning() + shards.countRunning();
-        return "repairs are paused until cluster.repairs -resume; "
-                + (running == 0 ? "none is running" : "those that run (" + running + ") go on to their end, unless you cancel them");
+        return "repairs paused until you run cluster.repairs -resume; " + (running == 0 ? "none are running" : "running repairs (" + running + ") will finish unless you cancel them");
     }
 
     private String resume() throws IOException {
-        if (!told().isPaused()) return "nothing has changed: repairs were not paused";
+        if (!told().isPaused()) return "no change: repairs were not paused";
         commit(Instructions::resumed);
-        return "repairs go on";
+        return "repairs resumed";
     }
 
     private String limit(long bytesPerSecond) throws IOException {
-        if (bytesPerSecond < 0) throw new IOException("a speed has at most 2^63 - 1 bytes a second");
+        if (bytesPerSecond < 0) throw new IOException("rate limit must be at most 2^63 - 1 bytes per second");
         commit(told -> told.limited(bytesPerSecond));
-        return "each copy that begins from now on has " + (bytesPerSecond == 0
-                ? "the limit that the masters were started with (-repairMBps)"
-                : "at most " + (bytesPerSecond >> MEBI_SHIFT) + " MiB a second");
+        return "new copies will be limited to " + (bytesPerSecond == 0
+                ? "the rate configured on the masters (-repairMBps)"
+                : (bytesPerSecond >> MEBI_SHIFT) + " MiB/s each");
     }
 
     private String first(VolumeId volume) throws IOException {
         for (RepairList list : List.of(copies, shards)) {
             if (list.isWaiting(volume)) endPostponement(volume);
-            if (list.isRunning(volume)) return "volume " + volume + " is being repaired already";
+            if (list.isRunning(volume)) return "volume " + volume + " is already being repaired";
             if (!list.hurry(volume)) continue;
             int running = list.countRunning();
-            return "volume " + volume + " is repaired next" + (told().isPaused() || list.isHeld() ? ", as soon as repairs go on"
-                    : running == 0 ? "" : ", when those that run (" + running + ") have ended");
+            return "volume " + volume + " will be repaired next" + (told().isPaused() || list.isHeld() ? ", once repairs resume"
+                    : running == 0 ? "" : ", after the running repairs (" + running + ") finish");
         }
-        throw new IOException("volume " + volume + " does not wait for a repair; cluster.repairs lists those that do");
+        throw new IOException("volume " + volume + " has no pending repair; run cluster.repairs to list pending repairs");
     }
 
     /** Whoever wants a repair first does not want the next one of this volume to wait, either: it would have lost another copy. */
@@ -139,30 +138,29 @@ public final class RepairControl {
         VolumeId volume = new VolumeId(request.getVolumeId());
         long seconds = Integer.toUnsignedLong(request.getSeconds());
         if (seconds == 0 || seconds > LONGEST_PAUSE.toSeconds()) {
-            throw new IOException("a repair is put off by one second to seven days, got " + seconds + " seconds");
+            throw new IOException("postponement must be between one second and seven days, got " + seconds + " seconds");
         }
         RepairList list = Stream.of(copies, shards).filter(each -> each.isRunning(volume) || each.isWaiting(volume)).findFirst()
                 .orElseThrow(() -> new IOException(
-                        "no repair of volume " + volume + " runs or waits; cluster.repairs lists those that do"));
+                        "volume " + volume + " has no running or pending repair; run cluster.repairs to list repairs"));
         if (list.isShort(volume)) {
-            throw new IOException("the copies of volume " + volume + " are made equal, which is not put off or broken off: it ends soon");
+            throw new IOException("replicas of volume " + volume + " are being reconciled; this finishes quickly and cannot be postponed or cancelled");
         }
         long now = clock.instant().getEpochSecond();
         commit(told -> told.postponed(volume, now + seconds, now));
         list.endHurry(volume);
-        String until = "it does not begin before " + Instant.ofEpochSecond(now + seconds) + ", unless cluster.repairs -first=" + volume;
-        if (!list.isRunning(volume)) return "the repair of volume " + volume + " is postponed; " + until;
+        String until = "it will not start before " + Instant.ofEpochSecond(now + seconds) + " unless you run cluster.repairs -first=" + volume;
+        if (!list.isRunning(volume)) return "repair of volume " + volume + " postponed; " + until;
         list.cancellation(volume).ifPresent(cancellation -> cancellation.cancel());
         long startNanos = ticker.nanos();
         while (list.isRunning(volume)) {
             if (ticker.since(startNanos).compareTo(CANCEL_LIMIT) > 0) {
-                throw new IOException("the repair of volume " + volume + " was told to stop, and still runs after "
-                        + CANCEL_LIMIT.toSeconds() + " s; see cluster.repairs. Once it has stopped, " + until);
+                throw new IOException("repair of volume " + volume + " is still running " + CANCEL_LIMIT.toSeconds() + " s after cancellation; see cluster.repairs. Once it has stopped, " + until);
             }
             ticker.sleep(BETWEEN_LOOKS);
         }
         boolean isDone = list.lastEnded(volume).filter(repair -> repair.getState() == RepairState.REPAIR_DONE).isPresent();
-        return isDone ? "the repair of volume " + volume + " was done before it could be broken off"
-                : "the repair of volume " + volume + " is broken off; " + until;
+        return isDone ? "repair of volume " + volume + " finished before it could be cancelled"
+                : "repair of volume " + volume + " cancelled; " + until;
     }
 }

@@ -72,7 +72,7 @@ final class RepairList {
      * @param problems that need an administrator, a sentence each
      */
     synchronized void plan(String reason, List<PlannedRepair> planned, List<String> problems) {
-        if (!reason.equals(paused)) LOG.info("{}: the repair {}", what, reason.isEmpty() ? "goes on" : "is paused: " + reason);
+        if (!reason.equals(paused)) LOG.info("{}: repair {}", what, reason.isEmpty() ? "resumed" : "paused: " + reason);
         paused = reason;
         stuck = problems.stream().limit(SHOWN).toList();
         running.clear();

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class RepairLock implements AutoCloseable {
     /** The name of the lock that shells use. */
     private static final String NAME = "shell";
-    private static final String CLIENT = "the leading master";
+    private static final String CLIENT = "the master leader";
     private static final Duration RENEW_AFTER = Duration.ofSeconds(3);
 
     private final AdminLocks locks;
@@ -36,7 +36,7 @@ final class RepairLock implements AutoCloseable {
     }
 
     static Attempt take(AdminLocks locks, Ticker ticker) {
-        return switch (locks.lease(NAME, CLIENT, "restoring copies of volumes", 0, 0)) {
+        return switch (locks.lease(NAME, CLIENT, "restoring volume replicas", 0, 0)) {
             case AdminLocks.Outcome.Leased first -> {
                 RepairLock lock = new RepairLock(locks, ticker, first);
                 lock.renewer.start();
@@ -44,7 +44,7 @@ final class RepairLock implements AutoCloseable {
             }
             case AdminLocks.Outcome.Held(var client, var message) ->
                 new Attempt.Refused(message.isEmpty() ? client : client + " (" + message + ")");
-            case AdminLocks.Outcome.TooMany(int count) -> new Attempt.Refused(count + " other locks, more than are kept");
+            case AdminLocks.Outcome.TooMany(int count) -> new Attempt.Refused(count + " other clients (lock limit reached)");
         };
     }
 
@@ -59,7 +59,7 @@ final class RepairLock implements AutoCloseable {
             for (AdminLocks.Outcome.Leased held = lease.get(); held != null; held = lease.get()) {
                 ticker.sleep(RENEW_AFTER);
                 AdminLocks.Outcome renewed =
-                        locks.lease(NAME, CLIENT, "restoring copies of volumes", held.token(), held.sinceEpochNanos());
+                        locks.lease(NAME, CLIENT, "restoring volume replicas", held.token(), held.sinceEpochNanos());
                 if (renewed instanceof AdminLocks.Outcome.Leased now) {
                     if (now.continues(held) && lease.compareAndSet(held, now)) continue;
                     // Another client had the lock in between, or this was closed.

@@ -17,9 +17,9 @@ public record RepairSettings(Duration after, long bytesPerSecond, int parallel) 
     private static final Duration MAX_SETTLE_TIME = Duration.ofMinutes(1);
 
     public RepairSettings {
-        if (after.isNegative()) throw new IllegalArgumentException("the wait before a repair must not be negative, got " + after);
-        if (bytesPerSecond < 0) throw new IllegalArgumentException("the speed of a repair must not be negative, got " + bytesPerSecond);
-        if (parallel < 1) throw new IllegalArgumentException("at least one volume must be repaired at a time, got " + parallel);
+        if (after.isNegative()) throw new IllegalArgumentException("repair delay must not be negative, got " + after);
+        if (bytesPerSecond < 0) throw new IllegalArgumentException("repair rate limit must not be negative, got " + bytesPerSecond);
+        if (parallel < 1) throw new IllegalArgumentException("repair parallelism must be at least 1, got " + parallel);
     }
 
     boolean isEnabled() {

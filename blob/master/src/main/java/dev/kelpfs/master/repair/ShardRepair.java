@@ -86,7 +86,7 @@ public final class ShardRepair implements AutoCloseable {
         this.channels = channels;
         this.random = random;
         this.encodingNanos = ticker.nanos();
-        this.task = new PeriodicTask("checking the erasure-coded volumes", Thread.ofVirtual().name("kelp-master-shards").factory(),
+        this.task = new PeriodicTask("erasure-coded volume scan", Thread.ofVirtual().name("kelp-master-shards").factory(),
                 ticker, BETWEEN_LOOKS, this::lookIfDue);
     }
 
@@ -133,7 +133,7 @@ public final class ShardRepair implements AutoCloseable {
         }
         // While an administrator encodes a volume, its replicas are still needed.
         switch (RepairLock.take(locks, ticker)) {
-            case RepairLock.Attempt.Refused(var holder) -> list.plan("an administrator has the lock: " + holder, planned, plan.stuck());
+            case RepairLock.Attempt.Refused(var holder) -> list.plan("admin lock is held by " + holder, planned, plan.stuck());
             case RepairLock.Attempt.Taken(var lock) -> {
                 list.plan("", planned, plan.stuck());
                 run(lock, order.due());
@@ -146,7 +146,7 @@ public final class ShardRepair implements AutoCloseable {
             for (ShardTask task : due.subList(0, Math.min(BATCH, due.size()))) {
                 if (!lock.isHeld() || !leads.getAsBoolean()) return;
                 if (!control.mayBegin(list, task.volume())) continue;
-                LOG.info("Repairing or encoding, because {}", task.reason());
+                LOG.info("Starting erasure coding task: {}", task.reason());
                 Cancellation cancellation = new Cancellation();
                 list.begin(PlannedRepair.of(task), Optional.of(cancellation));
                 try {
@@ -157,7 +157,7 @@ public final class ShardRepair implements AutoCloseable {
                     RepairState state = list.end(task.volume(), false, task.reason() + ": " + failed.getMessage());
                     if (state == RepairState.REPAIR_CANCELLED) continue;
                     failedNanos.put(task.key(), ticker.nanos());
-                    LOG.warn("{}, and the attempt to change that failed: {}", task.reason(), failed.getMessage());
+                    LOG.warn("Erasure coding task failed: {}: {}", task.reason(), failed.getMessage());
                 }
             }
         }

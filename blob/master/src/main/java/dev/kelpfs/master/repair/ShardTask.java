@@ -54,16 +54,15 @@ record ShardTask(Kind kind, VolumeId volume, ShardRatio ratio, String reason) {
             int missing = Integer.bitCount(volume.missing());
             boolean plain = cluster.plain().containsKey(volume.id());
             if (missing == 0 && plain) {
-                others.add(of(Kind.REMOVE_PLAIN, volume, "is erasure-coded and still has plain copies"));
+                others.add(of(Kind.REMOVE_PLAIN, volume, "is erasure-coded but still has regular replicas"));
             } else if (missing != 0 && plain && !(volume.isReadable() && cluster.areShardsNewer(volume.id()))) {
-                stuck.add(volume + " has " + Integer.bitCount(volume.present()) + " of " + volume.ratio().total() + " shards beside plain "
-                        + "copies: an encoding or decoding was broken off; repeat it");
+                stuck.add(volume + " has " + Integer.bitCount(volume.present()) + " of " + volume.ratio().total() + " shards as well as regular replicas: an encode or decode was interrupted; run it again");
             } else if (missing != 0 && volume.isReadable()) {
-                rebuilds.add(of(Kind.REBUILD, volume, "lacks " + missing + " of its shards"));
+                rebuilds.add(of(Kind.REBUILD, volume, "is missing " + missing + " of its shards"));
             } else if (missing != 0) {
                 stuck.add(volume.tooFewShards());
             } else if (hasSurplus(cluster, volume)) {
-                others.add(of(Kind.REMOVE_SURPLUS, volume, "has shards twice, or of an earlier encoding"));
+                others.add(of(Kind.REMOVE_SURPLUS, volume, "has duplicate or stale shards"));
             }
         }
         rebuilds.sort(Comparator.comparingInt(
@@ -75,10 +74,9 @@ record ShardTask(Kind kind, VolumeId volume, ShardRatio ratio, String reason) {
             selection.ratio(copies, sizeLimitBytes, nowEpochSeconds).ifPresent(ratio -> {
                 EncodingPlan plan = EncodingPlan.of(cluster, id, ratio);
                 if (plan.after().covers(plan.before())) {
-                    tasks.add(new ShardTask(Kind.ENCODE, id, ratio, "volume " + id + " is full and quiet"));
+                    tasks.add(new ShardTask(Kind.ENCODE, id, ratio, "volume " + id + " is full and idle"));
                 } else {
-                    stuck.add("volume " + id + " is full and quiet, and stays as it is: its copies survive the loss of " + plan.before()
-                            + ", shards would survive that of " + plan.after());
+                    stuck.add("volume " + id + " is full and idle but will not be encoded: its replicas tolerate the loss of " + plan.before() + ", whereas shards would tolerate the loss of " + plan.after());
                 }
             });
         }));

@@ -99,7 +99,7 @@ public final class AdminOperations {
                 throw ErrorCode.LOCK_HELD.asRuntimeException(
                         Status.UNKNOWN.withDescription("already locked by " + client + ": " + message));
             case AdminLocks.Outcome.TooMany(int count) ->
-                throw status(Status.RESOURCE_EXHAUSTED, count + " locks are held already; release some");
+                throw status(Status.RESOURCE_EXHAUSTED, "too many locks held (" + count + "); release some");
         };
     }
 

@@ -50,7 +50,7 @@ final class AssignStreamHandler implements StreamObserver<AssignRequest> {
             answers.onNext(assign.assign(request));
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            end(Status.UNAVAILABLE.withDescription("this master is stopping").asRuntimeException());
+            end(Status.UNAVAILABLE.withDescription("master is shutting down").asRuntimeException());
         } catch (RuntimeException failed) {
             StatusRuntimeException failure = GrpcResponses.failure(failed);
             switch (failure.getStatus().getCode()) {

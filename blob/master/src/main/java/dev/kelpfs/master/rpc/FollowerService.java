@@ -102,7 +102,7 @@ public final class FollowerService implements BindableService {
                 answer.onCompleted();
             } catch (InterruptedException stopping) {
                 Thread.currentThread().interrupt();
-                answer.onError(Status.UNAVAILABLE.withDescription("this master is stopping").asRuntimeException());
+                answer.onError(Status.UNAVAILABLE.withDescription("master is shutting down").asRuntimeException());
             } catch (RuntimeException failed) {
                 answer.onError(GrpcResponses.failure(failed));
             }

@@ -77,9 +77,9 @@ public final class GrpcResponses {
     void checkGrown(Growth.Result result) {
         switch (result) {
             case Growth.Result.Grown(int volumes, var _, var shortfall) -> {
-                if (!shortfall.isEmpty()) throw status(Status.UNKNOWN, "no more than " + volumes + " volumes were made: " + shortfall);
+                if (!shortfall.isEmpty()) throw status(Status.UNKNOWN, "only " + volumes + " volumes were created: " + shortfall);
             }
-            case Growth.Result.Running() -> throw status(Status.RESOURCE_EXHAUSTED, "the volumes are still being made");
+            case Growth.Result.Running() -> throw status(Status.RESOURCE_EXHAUSTED, "volume creation is still in progress");
             case Growth.Result.Failed(var reason) -> throw status(Status.UNKNOWN, reason);
             case Growth.Result.Impossible(var reason) -> throw status(Status.UNKNOWN, reason);
             case Growth.Result.NoSlots(var reason) -> throw status(Status.UNKNOWN, reason);
@@ -110,8 +110,8 @@ public final class GrpcResponses {
             case StatusRuntimeException known -> known;
             case IllegalArgumentException badRequest -> status(Status.UNKNOWN, String.valueOf(badRequest.getMessage()));
             default -> {
-                LOG.error("A gRPC handler failed", failed);
-                yield status(Status.INTERNAL, "internal error; the master's log says more");
+                LOG.error("gRPC handler failed", failed);
+                yield status(Status.INTERNAL, "internal error; see the master log");
             }
         };
     }

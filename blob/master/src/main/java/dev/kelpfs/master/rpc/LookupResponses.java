@@ -55,7 +55,7 @@ record LookupResponses(BiFunction<VolumeId, String, Found> locations, TokenKey w
         try {
             id = VolumeId.parse(volume);
             // Refuses larger numbers. Cut to 32 bits, they would name another volume.
-            if (Long.parseUnsignedLong(volume) != id.value()) throw new IllegalArgumentException("more than 32 bits: " + volume);
+            if (Long.parseUnsignedLong(volume) != id.value()) throw new IllegalArgumentException("volume id exceeds 32 bits: " + volume);
         } catch (IllegalArgumentException notANumber) {
             return entry.setError("Unknown volume id " + volume).build();
         }

@@ -163,6 +163,6 @@ public final class MasterFollowerService implements BindableService {
     private StatusRuntimeException notServed() {
         String leader = volumes.leader().map(ServerAddress::http).orElse("one of " + volumes.masters());
         return NotLeader.status(
-                "this is a master.follower, which answers lookups and nothing else; ask a master: " + leader).asRuntimeException();
+                "master.follower only serves lookups; send this request to a master: " + leader).asRuntimeException();
     }
 }

@@ -94,7 +94,7 @@ public final class MembershipService extends SeaweedImplBase {
             answer.onError(Status.INVALID_ARGUMENT.withDescription(String.valueOf(unreadable.getMessage())).asRuntimeException());
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            answer.onError(Status.UNAVAILABLE.withDescription("this master is stopping").asRuntimeException());
+            answer.onError(Status.UNAVAILABLE.withDescription("master is shutting down").asRuntimeException());
         }
     }
 
@@ -103,7 +103,7 @@ public final class MembershipService extends SeaweedImplBase {
      * usual distance between the two.
      */
     private static ServerAddress member(String id, String grpcAddress) {
-        if (id.isEmpty() && grpcAddress.isEmpty()) throw new IllegalArgumentException("a master is named by its id or its address");
+        if (id.isEmpty() && grpcAddress.isEmpty()) throw new IllegalArgumentException("master id or address is required");
         if (grpcAddress.isEmpty()) return ServerAddress.parse(id);
         // Uses the same number for both ports, because any port is valid for gRPC.
         ServerAddress grpc = ServerAddress.parse(grpcAddress + "." + grpcAddress.substring(grpcAddress.lastIndexOf(':') + 1));

@@ -118,8 +118,7 @@ public final class Pings {
     }
 
     private static StatusRuntimeException unknown(String type, String target) {
-        return Status.INVALID_ARGUMENT.withDescription("this cluster has no " + type + " " + target
-                + "; a target type is filer, broker, s3, volumeServer or master, and the target the address of one that is connected")
+        return Status.INVALID_ARGUMENT.withDescription("no " + type + " " + target + " in this cluster; the target type must be filer, broker, s3, volumeServer or master, and the" + " target must be the address of a connected server")
                 .asRuntimeException();
     }
 

@@ -122,7 +122,7 @@ public final class SeaweedService extends SeaweedImplBase {
             respond(answer, parts.responses.assigned(parts.assigner.assign(options, Context.current()::isCancelled)));
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            answer.onError(Status.UNAVAILABLE.withDescription("this master is stopping").asRuntimeException());
+            answer.onError(Status.UNAVAILABLE.withDescription("master is shutting down").asRuntimeException());
         } catch (RuntimeException failed) {
             answer.onError(GrpcResponses.failure(failed));
         }
@@ -268,7 +268,7 @@ public final class SeaweedService extends SeaweedImplBase {
             respond(to, work.respond());
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            to.onError(Status.UNAVAILABLE.withDescription("this master is stopping").asRuntimeException());
+            to.onError(Status.UNAVAILABLE.withDescription("master is shutting down").asRuntimeException());
         } catch (RuntimeException failed) {
             to.onError(GrpcResponses.failure(failed));
         }

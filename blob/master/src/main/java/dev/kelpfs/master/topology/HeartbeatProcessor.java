@@ -46,7 +46,7 @@ final class HeartbeatProcessor {
         Node node = stream.node;
         if (isShutdown(heartbeat)) {
             if (node == null) return new HeartbeatOutcome.Ignored();
-            topology.removeNode(node, "it stops", effects);
+            topology.removeNode(node, "shutting down", effects);
             return new HeartbeatOutcome.ServerStopping();
         }
         if (node != null) return apply(node, heartbeat, false, nowNanos, effects);
@@ -60,7 +60,7 @@ final class HeartbeatProcessor {
 
     private HeartbeatOutcome connect(HeartbeatSession stream, Heartbeat heartbeat, long nowNanos, TopologyEffects effects) {
         if (!isFullVolumeReport(heartbeat)) {
-            return new HeartbeatOutcome.Refused("the first heartbeat of a stream must list all volumes, or say that there are none");
+            return new HeartbeatOutcome.Refused("the first heartbeat on a stream must list all volumes or report that there are none");
         }
         NodeLocation location;
         String id = heartbeat.getId().strip();
@@ -71,7 +71,7 @@ final class HeartbeatProcessor {
             location = new NodeLocation(id, url, orDefault(heartbeat.getPublicUrl(), url), grpcPort,
                     orDefault(heartbeat.getDataCenter(), DEFAULT_DATA_CENTER), orDefault(heartbeat.getRack(), DEFAULT_RACK));
         } catch (IllegalArgumentException badAddress) {
-            return new HeartbeatOutcome.Refused("the heartbeat has no usable address: " + badAddress.getMessage());
+            return new HeartbeatOutcome.Refused("invalid address in heartbeat: " + badAddress.getMessage());
         }
         Optional<HeartbeatOutcome> duplicate = duplicate(id, location, heartbeat.getLocationUuidsList());
         if (duplicate.isPresent()) return duplicate.get();
@@ -125,9 +125,8 @@ final class HeartbeatProcessor {
     private void checkFileKeys(Node node, Heartbeat heartbeat) {
         boolean countable = heartbeat.getMaxFileKey() >= 0 && heartbeat.getMaxFileKey() <= LARGEST_COUNTED_KEY;
         if (countable || !node.unassignableReason.isEmpty()) return;
-        node.unassignableReason = "it holds the file key " + Long.toUnsignedString(heartbeat.getMaxFileKey())
-                + ", too near to 2^63 or above";
-        LOG.warn("No more files are assigned to {}: {}. Find the volume and delete the file, then restart the server",
+        node.unassignableReason = "holds file key " + Long.toUnsignedString(heartbeat.getMaxFileKey()) + ", which is near or above 2^63";
+        LOG.warn("Stopped assigning files to {}: {}. Find the volume and delete the file, then restart the server",
                 node.id, node.unassignableReason);
         node.replicas.values().forEach(replica -> topology.markChanged(replica.volume));
     }
@@ -192,7 +191,7 @@ final class HeartbeatProcessor {
         try {
             replica = topology.putReplica(node, info, effects);
         } catch (IllegalArgumentException unusable) {
-            LOG.warn("Volume {} of {} is ignored: {}", Integer.toUnsignedString(info.getId()), node.id, unusable.getMessage());
+            LOG.warn("Ignoring volume {} on {}: {}", Integer.toUnsignedString(info.getId()), node.id, unusable.getMessage());
             return;
         }
         node.unserved.remove(info.getId());
@@ -231,7 +230,7 @@ final class HeartbeatProcessor {
                 new CollectionName(shards.getCollection());
                 if (shards.getEcIndexBits() != 0) usable.add(shards);
             } catch (IllegalArgumentException unusable) {
-                LOG.warn("Erasure coded volume {} of {} is ignored: {}",
+                LOG.warn("Ignoring erasure-coded volume {} on {}: {}",
                         Integer.toUnsignedString(shards.getId()), node.id, unusable.getMessage());
             }
         }

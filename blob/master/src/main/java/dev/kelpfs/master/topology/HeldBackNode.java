@@ -17,8 +17,8 @@ public record HeldBackNode(NodeLocation location, String problem) {
     /** Empty if there is none. */
     static String problem(Node node) {
         return switch (node.liveness) {
-            case PRESUMED -> "presumed: it was up when the last leader knew of it";
-            case REACHABLE -> "reachable, its stream is not open yet";
+            case PRESUMED -> "presumed up: last seen by the previous leader";
+            case REACHABLE -> "reachable, but no heartbeat stream yet";
             case CONFIRMED -> node.silent ? "silent" : node.inMaintenance ? "in maintenance" : node.unassignableReason;
         };
     }

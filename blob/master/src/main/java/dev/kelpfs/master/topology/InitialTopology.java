@@ -29,7 +29,7 @@ final class InitialTopology {
             change(topology, known.get(), replicas, shards, effects);
             return;
         }
-        known.ifPresent(other -> topology.removeNode(other, "its entry in the registry changed", effects));
+        known.ifPresent(other -> topology.removeNode(other, "registry entry changed", effects));
         add(topology, registered, replicas, shards, nowNanos, effects);
     }
 

@@ -111,7 +111,7 @@ final class Topology {
     private Node replaceStream(Node node, NodeLocation location, String host, HeartbeatSession stream, TopologyEffects effects) {
         HeartbeatSession old = node.stream;
         old.ended = true;
-        effects.end(old, "a newer stream of " + node.id + " replaced it");
+        effects.end(old, "replaced by a newer stream from " + node.id);
         node.stream = stream;
         if (!node.location.equals(location)) {
             NodeLocation before = node.location;
@@ -149,7 +149,7 @@ final class Topology {
     void streamEnded(HeartbeatSession stream, TopologyEffects effects) {
         Node node = stream.node;
         if (node == null || stream.ended || node.stream != stream) return;
-        removeNode(node, "its stream ended", effects);
+        removeNode(node, "heartbeat stream ended", effects);
     }
 
     /** Marks servers without heartbeats as silent, later removes them, and has full volumes evaluated again. */

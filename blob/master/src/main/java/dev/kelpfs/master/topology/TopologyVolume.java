@@ -18,7 +18,7 @@ final class TopologyVolume {
     /** In the order in which they were added. Immutable, because most volumes have one or two. */
     List<Replica> replicas = List.of();
     /** The result of the last evaluation. */
-    Writability writability = new Writability.Blocked("not looked at yet");
+    Writability writability = new Writability.Blocked("not evaluated yet");
     /** What its layout has published of it; null while it is not writable. */
     @Nullable WritableVolume writableVolume;
     /** The published form has other servers than the volume, or they are more or less certain to be up. */
@@ -73,8 +73,7 @@ final class TopologyVolume {
             LayoutKey other = replica.key;
             if (!other.collection().equals(first.collection()) || !other.replication().equals(first.replication())
                     || !other.ttl().equals(first.ttl())) {
-                return "volume " + id + " on " + replica.node.id + " has " + other.describe() + ", on "
-                        + replicas.getFirst().node.id + " it has " + first.describe();
+                return "volume " + id + " has " + other.describe() + " on " + replica.node.id + " but " + first.describe() + " on " + replicas.getFirst().node.id;
             }
         }
         return "";
@@ -84,9 +83,7 @@ final class TopologyVolume {
     String placementDoubt() {
         for (Replica replica : replicas) {
             if (replica.formerPlacement == null) continue;
-            return "had replication " + replica.formerPlacement + " before " + replica.node.id + " came back with "
-                    + replica.key.replication() + "; its info file may have been lost. If the new one is right,"
-                    + " volume.fix.replication -apply removes surplus copies, else volume.configure.replication sets the old one again";
+            return "had replication " + replica.formerPlacement + " before " + replica.node.id + " reconnected with " + replica.key.replication() + "; its info file may have been lost. If the new setting is correct, remove surplus replicas" + " with volume.fix.replication -apply; otherwise restore the old one with" + " volume.configure.replication";
         }
         return "";
     }
@@ -97,7 +94,7 @@ final class TopologyVolume {
         if (!conflict.isEmpty()) return conflict;
         int expected = key().replication().copies();
         boolean enough = settings.replicationIsMinimum() ? replicas.size() >= expected : replicas.size() == expected;
-        return enough ? "" : replicas.size() + " of " + expected + " copies are there";
+        return enough ? "" : replicas.size() + " of " + expected + " replicas present";
     }
 
     /** Whether copies are missing, too many, in the wrong places, or contradict each other. No repair has anything to do otherwise. */
@@ -116,7 +113,7 @@ final class TopologyVolume {
         for (Replica replica : replicas) {
             Node node = replica.node;
             if (replica.readOnly) return new Writability.Blocked("read-only on " + node.id);
-            if (replica.missingFromReport) return new Writability.Blocked(node.id + " does not report it");
+            if (replica.missingFromReport) return new Writability.Blocked("not reported by " + node.id);
             if (!replica.inRegistry) return new Writability.Blocked("not yet in the registry for " + node.id);
             if (!node.isAssignable()) {
                 return new Writability.Blocked(node.silent ? node.id + " is silent" : node.id + ": " + node.unassignableReason);
@@ -134,7 +131,7 @@ final class TopologyVolume {
             return new Writability.Full("full");
         }
         isReopening = wasFull && nowNanos - fullSinceNanos < REOPEN_DELAY_NANOS;
-        if (isReopening) return new Writability.Full("was full a moment ago");
+        if (isReopening) return new Writability.Full("recently full");
         wasFull = false;
         return Writability.WRITABLE;
     }

@@ -12,7 +12,7 @@ import java.util.function.Function;
  */
 public final class VolumeLocator {
     private static final String UNKNOWN_HERE =
-            "this master does not know the volume, and may no longer be the leader; try again in a moment";
+            "volume is unknown to this master, which may no longer be the leader; retry shortly";
 
     private final Function<VolumeId, Optional<LocatedVolume>> locate;
     private final Function<VolumeId, Holders> holders;
@@ -88,20 +88,16 @@ public final class VolumeLocator {
         Holders unavailable = locations.isPresent() ? Holders.NONE : holders.apply(volume);
         if (!unavailable.absent().isEmpty()) {
             return new Found.Unavailable(
-                    "volume id " + volume + " is on " + String.join(", ", unavailable.absent())
-                    + ", and none of these is connected; start one");
+                    "volume id " + volume + " is only on disconnected servers (" + String.join(", ", unavailable.absent()) + "); start one of them");
         }
         if (!unavailable.refusing().isEmpty()) {
-            return new Found.Unavailable("volume id " + volume + " lies on " + String.join(", ", unavailable.refusing())
-                    + " and is not served there; its log and status page say why");
+            return new Found.Unavailable("volume id " + volume + " is stored on " + String.join(", ", unavailable.refusing()) + " but is not being served; see the server's log and status page");
         }
         if (!unavailable.incomplete().isEmpty()) {
-            return new Found.Unavailable("volume id " + volume + " was on " + String.join(", ", unavailable.incomplete())
-                    + ", which runs without it though nobody deleted it; a disk may not be mounted there. See cluster.check");
+            return new Found.Unavailable("volume id " + volume + " is missing from " + String.join(", ", unavailable.incomplete()) + " but was never deleted; a disk may not be mounted. See cluster.check");
         }
         if (!isAuthoritative.getAsBoolean()) return new Found.Unknown(UNKNOWN_HERE);
         if (locations.isPresent() || !serversExpected.getAsBoolean()) return new Found.NotFound();
-        return new Found.Unavailable("volume id " + volume + " is not known yet, and not all volume servers have connected"
-                + " to this new leader; try again in a moment");
+        return new Found.Unavailable("volume id " + volume + " is not known yet: volume servers are still connecting to the new leader; retry shortly");
     }
 }

@@ -20,7 +20,7 @@ final class VacuumPolicy {
 
     static Decision evaluate(VolumeView volume, VacuumRequest request) {
         if (!volume.defect().isEmpty()) return new Decision.NotNow(volume.defect());
-        if (volume.readOnly() && !request.isForOneVolume()) return new Decision.NotNow("it is read-only");
+        if (volume.readOnly() && !request.isForOneVolume()) return new Decision.NotNow("read-only");
         boolean mayHaveGarbage = volume.deletedBytes() > 0 || volume.deletedFiles() > 0;
         // Heartbeats are a few seconds old, which matters only for an explicit request.
         boolean worthAsking = mayHaveGarbage || request.isForOneVolume() || request.garbageThreshold() <= 0;

@@ -45,8 +45,7 @@ public final class Vacuumer {
         public String describe() {
             String some = String.join("; ", failures.subList(0, Math.min(MAX_NAMED, failures.size())));
             int rest = failures.size() - Math.min(MAX_NAMED, failures.size());
-            return rewritten + " volumes were vacuumed, " + failures.size() + " could not be"
-                    + (failures.isEmpty() ? "" : ": " + some + (rest > 0 ? "; and " + rest + " more" : ""));
+            return rewritten + " volumes vacuumed, " + failures.size() + " failed" + (failures.isEmpty() ? "" : ": " + some + (rest > 0 ? "; and " + rest + " more" : ""));
         }
     }
 
@@ -134,7 +133,7 @@ public final class Vacuumer {
             try {
                 over.await();
             } finally {
-                cancelPending("this master is stopping");
+                cancelPending("master is shutting down");
             }
         }
 
@@ -152,7 +151,7 @@ public final class Vacuumer {
                         vacuum(next.get());
                     } catch (RuntimeException bug) {
                         LOG.error("Vacuum of volume {} failed", next.get().id(), bug);
-                        failures.add("volume " + next.get().id() + ": internal error; the master's log says more");
+                        failures.add("volume " + next.get().id() + ": internal error; see the master log");
                     } finally {
                         concurrency.release(next.get());
                     }
@@ -164,8 +163,8 @@ public final class Vacuumer {
 
         private void vacuum(VolumeView volume) throws InterruptedException {
             if (!isLeader.getAsBoolean()) {
-                failures.add("volume " + volume.id() + ": another master is the leader now");
-                cancelPending("another master is the leader now");
+                failures.add("volume " + volume.id() + ": leadership lost");
+                cancelPending("leadership lost");
                 return;
             }
             switch (vacuum.vacuum(volume, garbageThreshold)) {
@@ -175,7 +174,7 @@ public final class Vacuumer {
                 }
                 case VacuumOutcome.Clean() -> clean.incrementAndGet();
                 case VacuumOutcome.Failed(var reason) -> {
-                    LOG.warn("Volume {} was not vacuumed: {}", volume.id(), reason);
+                    LOG.warn("Failed to vacuum volume {}: {}", volume.id(), reason);
                     failures.add("volume " + volume.id() + ": " + reason);
                 }
             }

@@ -96,7 +96,7 @@ final class VolumeVacuum {
             }
         }
         return failures.isEmpty() ? new VacuumOutcome.Rewritten(committed)
-                : new VacuumOutcome.Failed(committed + " of " + dirty.size() + " copies are rewritten: " + String.join("; ", failures));
+                : new VacuumOutcome.Failed(committed + " of " + dirty.size() + " replicas compacted: " + String.join("; ", failures));
     }
 
     private void waitForWriters(VolumeId id) throws InterruptedException {
@@ -108,7 +108,7 @@ final class VolumeVacuum {
 
     private double garbage(NodeLocation location, VolumeId id) throws IOException {
         VacuumVolumeCheckRequest request = VacuumVolumeCheckRequest.newBuilder().setVolumeId(id.bits()).build();
-        return servers.call(location, checkDeadline, "did not say how much of volume " + id + " is garbage",
+        return servers.call(location, checkDeadline, "failed to report the garbage ratio of volume " + id,
                 stub -> stub.vacuumVolumeCheck(request)).getGarbageRatio();
     }
 
@@ -116,7 +116,7 @@ final class VolumeVacuum {
         VacuumVolumeCompactRequest request = VacuumVolumeCompactRequest.newBuilder()
                 .setVolumeId(id.bits()).setPreallocate(preallocateBytes).build();
         Duration deadline = Duration.ofNanos(checkDeadline.toNanos() * COMPACT_DEADLINE_FACTOR);
-        return servers.call(location, deadline, "did not rewrite volume " + id, stub -> {
+        return servers.call(location, deadline, "failed to compact volume " + id, stub -> {
             stub.vacuumVolumeCompact(request).forEachRemaining(progress -> { });
             return true;
         });
@@ -124,7 +124,7 @@ final class VolumeVacuum {
 
     private void commit(NodeLocation location, VolumeId id) throws IOException {
         VacuumVolumeCommitRequest request = VacuumVolumeCommitRequest.newBuilder().setVolumeId(id.bits()).build();
-        VacuumVolumeCommitResponse now = servers.call(location, checkDeadline, "did not commit the new copy of volume " + id,
+        VacuumVolumeCommitResponse now = servers.call(location, checkDeadline, "failed to commit the compaction of volume " + id,
                 stub -> stub.vacuumVolumeCommit(request));
         topology.rewritten(location.nodeId(), id, now.getIsReadOnly(), now.getVolumeSize());
     }
@@ -132,10 +132,10 @@ final class VolumeVacuum {
     private void cleanUp(NodeLocation location, VolumeId id) {
         VacuumVolumeCleanupRequest request = VacuumVolumeCleanupRequest.newBuilder().setVolumeId(id.bits()).build();
         try {
-            servers.call(location, CLEANUP_DEADLINE, "did not remove the unfinished copy of volume " + id,
+            servers.call(location, CLEANUP_DEADLINE, "failed to clean up the incomplete compaction of volume " + id,
                     stub -> stub.vacuumVolumeCleanup(request));
         } catch (IOException failed) {
-            LOG.warn("{}; the server deletes it at its next start", failed.getMessage());
+            LOG.warn("{}; the server will delete the leftover files on its next start", failed.getMessage());
         }
     }
 

@@ -62,9 +62,9 @@ public final class VolumeServerCalls {
     private static String reason(Status status, Duration deadline) {
         String text = status.getDescription() == null ? "" : status.getDescription();
         return switch (status.getCode()) {
-            case DEADLINE_EXCEEDED -> "no answer within " + deadline.toSeconds() + " s";
-            case UNAVAILABLE -> "it cannot be reached" + (text.isEmpty() ? "" : " (" + text + ")");
-            case UNIMPLEMENTED -> "it does not know this call";
+            case DEADLINE_EXCEEDED -> "no response within " + deadline.toSeconds() + " s";
+            case UNAVAILABLE -> "unreachable" + (text.isEmpty() ? "" : " (" + text + ")");
+            case UNIMPLEMENTED -> "call not supported";
             default -> text.isEmpty() ? status.getCode().toString() : text;
         };
     }

@@ -87,7 +87,7 @@ final class LocationSubscriber implements StreamObserver<KeepConnectedRequest> {
         subscriptions.tooSlow();
         // Outside the lock, because the end of this member is announced to other subscribers, which have their own locks.
         end(Status.RESOURCE_EXHAUSTED.withDescription(
-                QUEUE_LIMIT + " changes wait for this client already; connect again for a complete list"));
+                "client is too slow: " + QUEUE_LIMIT + " updates are queued; reconnect to get a full list"));
     }
 
     /** Ends the stream after all queued messages have been sent. */

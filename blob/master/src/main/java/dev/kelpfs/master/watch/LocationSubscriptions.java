@@ -76,7 +76,7 @@ public final class LocationSubscriptions implements AutoCloseable {
     /** Ends all streams. */
     @Override
     public void close() {
-        subscribers.forEach(subscriber -> subscriber.end(Status.UNAVAILABLE.withDescription("this master is stopping")));
+        subscribers.forEach(subscriber -> subscriber.end(Status.UNAVAILABLE.withDescription("master is shutting down")));
     }
 
     /** Starts the subscription after the client identified itself. */

@@ -82,7 +82,7 @@ class AssignerLeaseTest implements LiveTopology.Listener {
         topology.processHeartbeat(new HeartbeatSession(reason -> { }), Heartbeat.newBuilder().setIp("10.0.0.1").setPort(8080).setId("a")
                 .addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(10)).addLocationUuids("a")
                 .addVolumes(VolumeInformationMessage.newBuilder().setId(1).setVersion(3)).build());
-        Await.until("the volume may be written", TIMEOUT, () -> topology.writable(options("").key()).size() == 1);
+        Await.until("the volume is writable", TIMEOUT, () -> topology.writable(options("").key()).size() == 1);
     }
 
     @AfterEach

@@ -79,7 +79,7 @@ class ForwardedOnceTest {
     void requestsThatAreNotIdempotentAreSentOnce(String request) throws Exception {
         HttpResponse<String> answer = ask(request, (leader, _) -> dieWhileAsked(leader));
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(502);
-        assertThat(answer.body()).contains("whether it did anything is not known");
+        assertThat(answer.body()).contains("the outcome of the request is unknown");
         assertThat(asked).hasValue(1);
     }
 
@@ -89,7 +89,7 @@ class ForwardedOnceTest {
     void requestsToAPausedLeaderAreCancelled(String request) throws Exception {
         HttpResponse<String> answer = ask(request, (leader, log) -> pauseWhileAsked(leader, log, ServerAddress.parse("127.0.0.1:1")));
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(502);
-        assertThat(answer.body()).contains("leads no more", "whether it did anything is not known");
+        assertThat(answer.body()).contains("is no longer the leader", "the outcome of the request is unknown");
         assertThat(asked).hasValue(1);
     }
 

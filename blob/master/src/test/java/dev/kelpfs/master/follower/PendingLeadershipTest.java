@@ -78,7 +78,7 @@ class PendingLeadershipTest {
         }
 
         void awaitWaiting() throws InterruptedException {
-            assertThat(waiting.await(60, TimeUnit.SECONDS)).as("the request waits").isTrue();
+            assertThat(waiting.await(60, TimeUnit.SECONDS)).as("request is waiting").isTrue();
         }
 
         void end() {

@@ -32,8 +32,8 @@ class GrowthPlanTest {
     void theRequestedNumberOfWritableVolumesIsKept() {
         assertThat(plan(layout("000", 3, 0, 5, "r1", "r2"))).containsExactly(anywhere("000", 2));
         assertThat(plan(layout("000", 5, 0, 5, "r1", "r2"))).isEmpty();
-        assertThat(plan(layout("000", 0, 0, 21, "r1", "r2"))).as("no slots for so many").isEmpty();
-        assertThat(plan(layout("000", 3, 1, 0, "r1", "r2"))).as("nobody asked").isEmpty();
+        assertThat(plan(layout("000", 0, 0, 21, "r1", "r2"))).as("not enough free slots").isEmpty();
+        assertThat(plan(layout("000", 3, 1, 0, "r1", "r2"))).as("no volumes requested").isEmpty();
     }
 
     @Test
@@ -41,15 +41,15 @@ class GrowthPlanTest {
         // 0.9 of 4 is 3.6. Two crowded volumes and the two that will be crowded soon are above it.
         assertThat(plan(layout("000", 4, 2, 4, "r1", "r2"))).containsExactly(anywhere("000", 2));
         assertThat(plan(layout("000", 4, 1, 4, "r1", "r2"))).isEmpty();
-        assertThat(plan(layout("000", 8, 8, 4, "r1", "r2"))).as("twice as many are enough").isEmpty();
+        assertThat(plan(layout("000", 8, 8, 4, "r1", "r2"))).as("twice the requested count is enough").isEmpty();
     }
 
     @Test
     void everyRackGetsAVolumeWithRoom() {
         assertThat(plan(layout("000", 1, 0, 0, "r1"))).containsExactly(in("000", "r2", 2));
-        assertThat(plan(layout("000", 5, 0, 5, "r1"))).as("its share of what was asked for").containsExactly(in("000", "r2", 3));
-        assertThat(plan(layout("001", 1, 0, 0, "r1"))).as("r2 has one server only").isEmpty();
-        assertThat(plan(layout("010", 1, 0, 0, "r1"))).as("the data center has room").isEmpty();
+        assertThat(plan(layout("000", 5, 0, 5, "r1"))).as("the rack's share of the requested count").containsExactly(in("000", "r2", 3));
+        assertThat(plan(layout("001", 1, 0, 0, "r1"))).as("r2 has only one server").isEmpty();
+        assertThat(plan(layout("010", 1, 0, 0, "r1"))).as("the data center has capacity").isEmpty();
         assertThat(plan(layout("010", 1, 1, 0))).containsExactly(
                 new GrowthPlan.Step(new PlacementConstraints(ReplicaPlacement.parse("010"), DiskType.HDD, "dc", "", ""), 2));
     }
@@ -60,11 +60,11 @@ class GrowthPlanTest {
                 new CandidateNode("a", "dc", "r", "h1", 10), new CandidateNode("b", "dc", "r", "h2", 10),
                         new CandidateNode("c", "dc", "r", "h3", 10));
         assertThat(plan(dependsOn(7, "000", "a"), rack)).containsExactly(new GrowthPlan.Step(without("a", "000"), 1));
-        assertThat(plan(dependsOn(7, "001", "a", "b"), rack)).as("a volume on the other two for either of them").containsExactly(
+        assertThat(plan(dependsOn(7, "001", "a", "b"), rack)).as("for each of them, one volume on the other two").containsExactly(
                 new GrowthPlan.Step(without("a", "001"), 1), new GrowthPlan.Step(without("b", "001"), 1));
-        assertThat(plan(dependsOn(7, "002", "a", "b", "c"), rack)).as("three copies need all three").isEmpty();
+        assertThat(plan(dependsOn(7, "002", "a", "b", "c"), rack)).as("three replicas need all three servers").isEmpty();
         assertThat(plan(dependsOn(7, "000", "a"), rack.subList(0, 1))).as("there is no other server").isEmpty();
-        assertThat(plan(dependsOn(1, "000", "a"), rack)).as("a single volume was meant so").isEmpty();
+        assertThat(plan(dependsOn(1, "000", "a"), rack)).as("a single volume is intentional").isEmpty();
         assertThat(plan(dependsOn(7, "000"), rack)).isEmpty();
     }
 
@@ -100,7 +100,7 @@ class GrowthPlanTest {
                 long free = candidates.stream().mapToLong(CandidateNode::availableSlots).filter(slots -> slots > 0).sum();
                 int copies = replication.copies();
                 boolean leavesHalf = 2L * Math.min(2, SETTINGS.volumesFor(copies)) * copies <= free;
-                assertThat(planned.contains(area)).as("%s in %s with room in %s", area, candidates, areasWithRoom)
+                assertThat(planned.contains(area)).as("%s in %s with capacity in %s", area, candidates, areasWithRoom)
                         .isEqualTo(!hasRoom && possible && leavesHalf);
             }
         }

@@ -88,13 +88,13 @@ class ProactiveGrowthTest implements LiveTopology.Listener {
         heartbeat("a", "r1", VolumeInformationMessage.newBuilder().setId(1).setVersion(3));
         heartbeat("b", "r2");
         heartbeat("c", "r3");
-        Await.until("the volume may be written", TIMEOUT, () -> topology.writable(KEY).size() == 1);
+        Await.until("the volume is writable", TIMEOUT, () -> topology.writable(KEY).size() == 1);
         growth.start();
         Await.until("both other racks have volumes", TIMEOUT, () -> topology.writable(KEY).size() == 5);
         assertThat(createdOn).containsExactlyInAnyOrder("b", "b", "c", "c");
         topology.setRequestedWritable(KEY, 6);
-        Await.until("as many as were asked for", TIMEOUT, () -> topology.writable(KEY).size() == 6);
-        assertThat(createdOn).as("the looks in between found nothing to do").hasSize(5);
+        Await.until("the requested count is reached", TIMEOUT, () -> topology.writable(KEY).size() == 6);
+        assertThat(createdOn).as("intermediate checks created nothing").hasSize(5);
     }
 
     @Test
@@ -102,7 +102,7 @@ class ProactiveGrowthTest implements LiveTopology.Listener {
         heartbeat("a", "r1", VolumeInformationMessage.newBuilder().setId(1).setVersion(3));
         heartbeat("b", "r2");
         heartbeat("c", "r3");
-        Await.until("the volume may be written", TIMEOUT, () -> topology.writable(KEY).size() == 1);
+        Await.until("the volume is writable", TIMEOUT, () -> topology.writable(KEY).size() == 1);
         CountDownLatch begun = new CountDownLatch(1);
         CountDownLatch othersAreDone = new CountDownLatch(1);
         ExecutorService late = Executors.newThreadPerTaskExecutor(task -> Thread.ofVirtual().unstarted(() -> {
@@ -119,7 +119,7 @@ class ProactiveGrowthTest implements LiveTopology.Listener {
         growth.start();
         assertThat(begun.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
         heartbeat("b", "r2", VolumeInformationMessage.newBuilder().setId(2).setVersion(3));
-        Await.until("a client got a volume meanwhile", TIMEOUT, () -> topology.writable(KEY).size() == 2);
+        Await.until("a client has obtained a volume in the meantime", TIMEOUT, () -> topology.writable(KEY).size() == 2);
         othersAreDone.countDown();
         Await.until("the last rack has volumes", TIMEOUT, () -> topology.writable(KEY).size() == 4);
         assertThat(createdOn).containsExactly("c", "c");
@@ -130,11 +130,11 @@ class ProactiveGrowthTest implements LiveTopology.Listener {
         pause = TIMEOUT.multipliedBy(10);
         heartbeat("a", "r", VolumeInformationMessage.newBuilder().setId(1).setVersion(3),
                 VolumeInformationMessage.newBuilder().setId(2).setVersion(3));
-        Await.until("the volumes may be written", TIMEOUT, () -> topology.writable(KEY).size() == 2);
+        Await.until("the volumes are writable", TIMEOUT, () -> topology.writable(KEY).size() == 2);
         growth.start();
         heartbeat("b", "r");
         growth.serverJoined();
-        Await.until("a volume elsewhere", TIMEOUT, () -> topology.writable(KEY).size() == 3);
+        Await.until("a volume exists on another server", TIMEOUT, () -> topology.writable(KEY).size() == 3);
         assertThat(createdOn).containsExactly("b");
     }
 
@@ -146,21 +146,21 @@ class ProactiveGrowthTest implements LiveTopology.Listener {
                 VolumeInformationMessage.newBuilder().setId(2).setVersion(3), pictures(3), pictures(4),
                 pictures(5).setCollection("over").setReadOnly(true));
         LayoutKey pictures = new LayoutKey(new CollectionName("pictures"), ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD);
-        Await.until("the volumes may be written", TIMEOUT,
+        Await.until("the volumes are writable", TIMEOUT,
                 () -> topology.writable(KEY).size() == 2 && topology.writable(pictures).size() == 2);
         growth.start();
         heartbeat("b", "r");
         growth.serverJoined();
         Await.until("the other collection grows", TIMEOUT, () -> topology.writable(pictures).size() == 3);
         assertThat(topology.writable(KEY).size()).isEqualTo(2);
-        assertThat(createdOn).as("nor for what is not written to").hasSize(1);
+        assertThat(createdOn).as("the read-only collection does not grow either").hasSize(1);
     }
 
     @Test
     void noProactiveGrowthForDeletedCollections() throws Exception {
         heartbeat("a", "r", pictures(3));
         LayoutKey pictures = new LayoutKey(new CollectionName("pictures"), ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD);
-        Await.until("the volume may be written", TIMEOUT, () -> topology.writable(pictures).size() == 1);
+        Await.until("the volume is writable", TIMEOUT, () -> topology.writable(pictures).size() == 1);
         GrowthRequest ahead = new GrowthRequest(pictures, PlacementConstraints.anywhere(ReplicaPlacement.SINGLE), 1, 0, 0, true);
         grower.cancelGrowth("pictures", 1);
         assertThat(grower.growProactively(ahead).result()).isInstanceOf(Growth.Result.Failed.class);
@@ -168,7 +168,7 @@ class ProactiveGrowthTest implements LiveTopology.Listener {
         assertThat(grower.growProactively(ahead).await(TIMEOUT.toSeconds())).as("the deletion failed")
                 .isInstanceOf(Growth.Result.Grown.class);
         topology.collectionRemoved("a", "pictures");
-        assertThat(grower.growProactively(ahead).result()).as("it is gone").isInstanceOf(Growth.Result.Failed.class);
+        assertThat(grower.growProactively(ahead).result()).as("the collection is deleted").isInstanceOf(Growth.Result.Failed.class);
     }
 
     private static VolumeInformationMessage.Builder pictures(int id) {
@@ -180,14 +180,14 @@ class ProactiveGrowthTest implements LiveTopology.Listener {
         settled = false;
         heartbeat("a", "r");
         Growth begun = grower.grow(new GrowthRequest(KEY, PlacementConstraints.anywhere(ReplicaPlacement.SINGLE), 0, 0, 0, false));
-        Await.until("whoever asked can write", TIMEOUT, () -> topology.writable(KEY).size() == 1);
-        Await.until("nobody else waits for the rest", TIMEOUT, () -> grower.findRunning(begun.request()).isEmpty());
+        Await.until("the requester can write", TIMEOUT, () -> topology.writable(KEY).size() == 1);
+        Await.until("new requests no longer wait for the remaining volumes", TIMEOUT, () -> grower.findRunning(begun.request()).isEmpty());
         assertThat(begun.isDone()).isFalse();
         for (String id : List.of("b", "c", "d", "e")) heartbeat(id, "r");
         settled = true;
         topology.changeSignal().advance();
         assertThat(begun.await(TIMEOUT.toSeconds())).isEqualTo(new Growth.Result.Grown(7, 7, ""));
-        assertThat(Set.copyOf(createdOn)).as("not all are on the first").hasSizeGreaterThan(1);
+        assertThat(Set.copyOf(createdOn)).as("not all volumes are on the first server").hasSizeGreaterThan(1);
     }
 
     /** Many buckets have few files each. With several volumes for each, a few of them would take all slots. */
@@ -197,13 +197,13 @@ class ProactiveGrowthTest implements LiveTopology.Listener {
         LayoutKey pictures = new LayoutKey(new CollectionName("pictures"), ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD);
         GrowthRequest request = new GrowthRequest(pictures, PlacementConstraints.anywhere(ReplicaPlacement.SINGLE), 0, 0, 0, false);
         assertThat(grower.grow(request).await(TIMEOUT.toSeconds())).isEqualTo(new Growth.Result.Grown(1, 1, ""));
-        Await.until("it may be written", TIMEOUT, () -> topology.writable(pictures).size() == 1);
+        Await.until("the volume is writable", TIMEOUT, () -> topology.writable(pictures).size() == 1);
         assertThat(topology.writable(pictures).volumes().getFirst().isInUse()).isFalse();
         topology.writable(pictures).volumes().getFirst().addPending(1001, 1);
         assertThat(topology.writable(pictures).volumes().getFirst().isInUse()).isTrue();
         grower.growIfSmall(request);
         grower.growIfSmall(request);
-        Await.until("it has the usual number", TIMEOUT, () -> topology.writable(pictures).size() == 7);
+        Await.until("the collection has the default volume count", TIMEOUT, () -> topology.writable(pictures).size() == 7);
         grower.growIfSmall(request);
         assertThat(createdOn).hasSize(7);
     }
@@ -231,7 +231,7 @@ class ProactiveGrowthTest implements LiveTopology.Listener {
 
         @Override
         public void remove(NodeLocation server, VolumeId volume) {
-            throw new IllegalStateException("nothing fails here");
+            throw new IllegalStateException("no failure is expected in this test");
         }
     }
 

@@ -159,7 +159,7 @@ class FileKeysTest {
     }
 
     private static OptionalLong await(FileKeys keys, long count) throws InterruptedException {
-        return OptionalLong.of(Await.value("keys are there", Duration.ofSeconds(60), () -> {
+        return OptionalLong.of(Await.value("keys are available", Duration.ofSeconds(60), () -> {
             OptionalLong first = keys.take(count);
             return first.isPresent() ? Optional.of(first.getAsLong()) : Optional.empty();
         }));

@@ -35,7 +35,7 @@ class SnowflakeKeysTest {
         now = MOMENT.plusMillis(7);
         assertThat(block.take(1)).isEqualTo(FIRST + 7 * MILLI);
         now = MOMENT.minusSeconds(3600);
-        assertThat(block.take(1)).as("a clock that was set back").isEqualTo(FIRST + 7 * MILLI + 1);
+        assertThat(block.take(1)).as("clock was set back").isEqualTo(FIRST + 7 * MILLI + 1);
     }
 
     @Test
@@ -93,6 +93,6 @@ class SnowflakeKeysTest {
     void theDefaultNodeNumberIsAHashOfTheName() {
         assertThat(SnowflakeKeys.of(0, "localhost:9333", InstantSource.system()).node()).isEqualTo(934);
         assertThat(SnowflakeKeys.of(7, "localhost:9333", InstantSource.system()).node()).isEqualTo(7);
-        assertThatThrownBy(() -> new SnowflakeKeys(1024, InstantSource.system())).hasMessageContaining("0 to 1023, got 1024");
+        assertThatThrownBy(() -> new SnowflakeKeys(1024, InstantSource.system())).hasMessageContaining("between 0 and 1023, got 1024");
     }
 }

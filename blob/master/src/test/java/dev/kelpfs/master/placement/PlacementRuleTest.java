@@ -57,7 +57,7 @@ class PlacementRuleTest {
     void aFailureSaysWhatIsMissingAndWhatToDo() {
         List<CandidateNode> one = List.of(new CandidateNode("a", "dc1", "r1", "h1", 5));
         assertThat(reason(List.of(), "000")).contains("no volume server is connected");
-        assertThat(reason(one, "001")).isEqualTo("replication 001 needs 2 servers on one rack, 1 is known; start another volume server");
+        assertThat(reason(one, "001")).isEqualTo("replication 001 needs 2 servers in one rack, 1 is known; start another volume server");
         assertThat(reason(one, "010"))
                 .isEqualTo("replication 010 needs 2 racks in one data center, 1 is known; start a volume server with -rack");
         assertThat(reason(one, "100"))
@@ -101,7 +101,7 @@ class PlacementRuleTest {
         PlacementConstraints constraints = PlacementConstraints.anywhere(ReplicaPlacement.parse("001"));
         assertThat(PlacementRule.choose(List.of(new CandidateNode("a", "dc1", "r1", "h1", 5), silent), constraints, ANY))
                 .isEqualTo(new PlacementResult.Unavailable(
-                "volume server b has sent no heartbeat for 20 s; if it is gone, start it again, or another one"));
+                "volume server b has not sent a heartbeat for 20 s; if it is down, restart or replace it"));
         assertThat(PlacementRule.choose(List.of(new CandidateNode("a", "dc1", "r1", "h1", 5), resting), constraints, ANY))
                 .isInstanceOfSatisfying(PlacementResult.NoSlots.class, refused -> assertThat(refused.reason())
                         .contains("in maintenance: c"));
@@ -143,7 +143,7 @@ class PlacementRuleTest {
     private static UnavailabilityReason unavailability(RandomGenerator random) {
         return switch (random.nextInt(16)) {
             case 0 -> new UnavailabilityReason.Silent(Duration.ofSeconds(20));
-            case 1 -> new UnavailabilityReason.Unresponsive("it does not answer");
+            case 1 -> new UnavailabilityReason.Unresponsive("not responding");
             case 2 -> new UnavailabilityReason.Maintenance();
             default -> new UnavailabilityReason.None();
         };

@@ -51,7 +51,7 @@ class FilerNamesTest {
         connected = List.of();
         names.compare(false);
         log.commitAll();
-        assertThat(names.unserved()).as("it came back, and went again").containsExactly("10.0.0.8:8888");
+        assertThat(names.unserved()).as("the filer rejoined and left again").containsExactly("10.0.0.8:8888");
     }
 
     /** A filer without files says so when it stops, perhaps before the masters have noted that there is one. */

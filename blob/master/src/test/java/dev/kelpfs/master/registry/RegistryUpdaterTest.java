@@ -76,7 +76,7 @@ class RegistryUpdaterTest implements LiveTopology.Listener {
     void refusedChangesAreRetried() throws Exception {
         refusals.set(3);
         heartbeat();
-        Await.until("the registry knows the volume", TIMEOUT, this::isRegistered);
+        Await.until("the volume is registered", TIMEOUT, this::isRegistered);
         assertThat(refused).hasValue(3);
     }
 
@@ -85,7 +85,7 @@ class RegistryUpdaterTest implements LiveTopology.Listener {
     void theFirstRetryComesSoonAndLaterOnesLessOften() throws Exception {
         refusals.set(10);
         heartbeat();
-        Await.until("the registry knows the volume", TIMEOUT, this::isRegistered);
+        Await.until("the volume is registered", TIMEOUT, this::isRegistered);
         assertThat(pauses.getFirst()).isLessThanOrEqualTo(Duration.ofMillis(50));
         assertThat(pauses).isSorted().last().isEqualTo(Duration.ofSeconds(1));
     }
@@ -94,10 +94,10 @@ class RegistryUpdaterTest implements LiveTopology.Listener {
     void volumesAreRegisteredOnlyAfterTheirIdsAreCommitted() throws Exception {
         idsAreCommitted = false;
         heartbeat();
-        Await.until("it was tried and put off", TIMEOUT, () -> pauses.size() > 2);
+        Await.until("registration was attempted and deferred", TIMEOUT, () -> pauses.size() > 2);
         assertThat(isRegistered()).isFalse();
         idsAreCommitted = true;
-        Await.until("the registry knows the volume", TIMEOUT, this::isRegistered);
+        Await.until("the volume is registered", TIMEOUT, this::isRegistered);
     }
 
     /** The server has files in a format that it does not serve. "Not found" would be taken for a deletion. */
@@ -109,7 +109,7 @@ class RegistryUpdaterTest implements LiveTopology.Listener {
                 .addDeletedVolumes(VolumeShortInformationMessage.newBuilder().setId(7)).build());
         VolumeId volume = new VolumeId(7);
         assertThat(registryUpdater.holders(volume)).isEqualTo(new VolumeLocator.Holders(List.of(), List.of("a"), List.of()));
-        Await.until("the registry knows it", TIMEOUT, () -> !log.read(state -> state.registry().refusing(7)).isEmpty());
+        Await.until("the volume is registered", TIMEOUT, () -> !log.read(state -> state.registry().refusing(7)).isEmpty());
         topology.streamEnded(stream);
         assertThat(registryUpdater.holders(volume)).isEqualTo(new VolumeLocator.Holders(List.of("a"), List.of(), List.of()));
         assertThat(registryUpdater.holders(new VolumeId(8))).isEqualTo(VolumeLocator.Holders.NONE);
@@ -119,7 +119,7 @@ class RegistryUpdaterTest implements LiveTopology.Listener {
     @Test
     void missingVolumesAreGivenUpOnceTheyAreRecorded() throws Exception {
         heartbeat();
-        Await.until("the registry knows the volume", TIMEOUT, this::isRegistered);
+        Await.until("the volume is registered", TIMEOUT, this::isRegistered);
         refusals.set(Integer.MAX_VALUE);
         HeartbeatSession stream = new HeartbeatSession(reason -> { });
         Heartbeat withoutVolumes = Heartbeat.newBuilder().setIp("10.0.0.1").setPort(8080).setId("a").addLocationUuids("a")
@@ -130,11 +130,11 @@ class RegistryUpdaterTest implements LiveTopology.Listener {
         try (ExecutorService handlers = Executors.newVirtualThreadPerTaskExecutor(); RpcRuntime rpc = RpcRuntime.start(1, handlers);
                 RpcChannels channels = new RpcChannels(rpc)) {
             NodeRemoval removal = new NodeRemoval(log, topology, new VolumeServerCalls(channels), registryUpdater);
-            assertThatThrownBy(() -> removal.forgetMissing("10.0.0.1:8080")).hasMessageContaining("try again in ten seconds");
+            assertThatThrownBy(() -> removal.forgetMissing("10.0.0.1:8080")).hasMessageContaining("retry in ten seconds");
             refusals.set(0);
-            Await.until("it is recorded", TIMEOUT, () -> registryUpdater.isCurrent("a"));
+            Await.until("the loss is recorded", TIMEOUT, () -> registryUpdater.isCurrent("a"));
             assertThat(removal.forgetMissing("10.0.0.1:8080")).isEqualTo(1);
-            assertThat(registryUpdater.isCurrent("a")).as("it stays forgotten").isTrue();
+            assertThat(registryUpdater.isCurrent("a")).as("the volume stays forgotten").isTrue();
         }
     }
 
@@ -148,7 +148,7 @@ class RegistryUpdaterTest implements LiveTopology.Listener {
         topology.processHeartbeat(stream, withVolume);
         aheadNanos.set(Duration.ofSeconds(1).toNanos());
         topology.processHeartbeat(stream, withVolume);
-        Await.until("the registry knows the volume", TIMEOUT, this::isRegistered);
+        Await.until("the volume is registered", TIMEOUT, this::isRegistered);
         assertThat(topology.directoryHolders()).containsEntry("directory of a", "a");
         log.propose(StateCommands.changeRegistry(ChangeRegistry.newBuilder()
                 .addNodes(log.read(state -> state.registry().node("a").orElseThrow()).toBuilder().setUp(false)).build())).get();

@@ -57,7 +57,7 @@ class RepairControlTest {
     }
 
     private static PlannedRepair copyOf(VolumeId volume) {
-        return new PlannedRepair(volume, "a", "b", 1, false, () -> "a copy is missing");
+        return new PlannedRepair(volume, "a", "b", 1, false, () -> "a replica is missing");
     }
 
     private void bothLackACopy() {
@@ -80,10 +80,10 @@ class RepairControlTest {
     @Test
     void whatIsPostponedIsNoLongerTheFirst() throws Exception {
         bothLackACopy();
-        assertThat(first(SEVEN)).contains("is repaired next");
+        assertThat(first(SEVEN)).contains("will be repaired next");
         assertThat(mayBegin(SEVEN)).isTrue();
-        assertThat(mayBegin(EIGHT)).as("the other comes first").isFalse();
-        assertThat(postpone(SEVEN)).contains("is postponed; it does not begin before");
+        assertThat(mayBegin(EIGHT)).as("the other volume has priority").isFalse();
+        assertThat(postpone(SEVEN)).contains("postponed; it will not start before");
         assertThat(mayBegin(SEVEN)).isFalse();
         assertThat(mayBegin(EIGHT)).isTrue();
     }
@@ -106,7 +106,7 @@ class RepairControlTest {
         postpone(SEVEN);
         control.copies.plan("", List.of(PlannedRepair.ofDifferentCopies(oneOfTwoCopies().volumes().getFirst())), List.of());
         assertThat(control.mayBeginShort(control.copies, SEVEN)).isTrue();
-        assertThatThrownBy(() -> postpone(SEVEN)).hasMessageContaining("are made equal, which is not put off");
+        assertThatThrownBy(() -> postpone(SEVEN)).hasMessageContaining("are being reconciled; this finishes quickly and cannot be postponed");
     }
 
     /** An administrator may hold the lock for days. Each change of the reason is a line in the log. */
@@ -136,15 +136,15 @@ class RepairControlTest {
         AutoRepair.Cluster state = new AutoRepair.Cluster(
                 () -> false, () -> cluster, () -> cluster, _ -> false, _ -> "", Optional::empty);
         RpcChannels none = new RpcChannels(server -> {
-            throw new AssertionError("asks " + server + " without the lock");
+            throw new AssertionError("contacted " + server + " without holding the lock");
         });
         try (AutoRepair repair = new AutoRepair(
                 new RepairSettings(Duration.ofNanos(1), 0, 1), state, control, () -> true, locks, none, new SplittableRandom(1), ticker)) {
             repair.start();
-            Await.until("it has asked for the lock several times", Await.LONGEST, () -> reasons.size() > 10);
+            Await.until("the repair has requested the lock several times", Await.LONGEST, () -> reasons.size() > 10);
         }
         // The first attempt comes before the reason is known.
-        assertThat(List.copyOf(reasons).subList(5, 10)).containsOnly("an administrator has the lock: somebody");
+        assertThat(List.copyOf(reasons).subList(5, 10)).containsOnly("admin lock is held by somebody");
     }
 
     private static ClusterView oneOfTwoCopies() {

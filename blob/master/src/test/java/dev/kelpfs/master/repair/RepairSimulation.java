@@ -122,8 +122,7 @@ final class RepairSimulation {
             if (!copies.remove(server) || !copies.isEmpty()) continue;
             int allowed = TICKS_FOR_PLANNING + competing[volume] / COPIES_PER_TICK;
             if (exposed[volume] > allowed) {
-                throw new AssertionError("volume " + (volume + 1) + " is lost in tick " + now + ", after it had one copy for "
-                        + exposed[volume] + " ticks; " + allowed + " were enough to copy all " + competing[volume] + " such volumes");
+                throw new AssertionError("volume " + (volume + 1) + " was lost at tick " + now + " after " + exposed[volume] + " ticks with a single replica; " + allowed + " ticks were enough to copy all " + competing[volume] + " such volumes");
             }
             lostVolumes++;
             // A new volume takes its place.
@@ -157,7 +156,7 @@ final class RepairSimulation {
                 copied++;
             }
             case VolumeStep.Trim trim -> copies.remove(number(trim.surplus().server()));
-            case VolumeStep.Move move -> throw new AssertionError("a repair moves nothing: " + move.describe());
+            case VolumeStep.Move move -> throw new AssertionError("unexpected move during repair: " + move.describe());
             case VolumeStep.Stuck _ -> { }
         }
     }

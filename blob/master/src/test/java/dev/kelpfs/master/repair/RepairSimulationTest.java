@@ -25,8 +25,7 @@ class RepairSimulationTest {
             lost.add(year.lostVolumes());
             longestMinutes.accumulateAndGet(year.longestExposure().toMinutes(), Math::max);
         });
-        System.out.println(years + " years: " + disks + " disks were lost, " + copies + " copies made, " + lost
-                + " volumes lost that had no time for a copy; a volume waited at most " + longestMinutes + " minutes for its second copy");
-        assertThat(copies.sum()).as("there was something to repair").isGreaterThan(years * 100);
+        System.out.println(years + " years: " + disks + " disks lost, " + copies + " replicas created, " + lost + " volumes lost before they could be re-replicated; longest wait for a second replica: " + longestMinutes + " minutes");
+        assertThat(copies.sum()).as("repairs were exercised").isGreaterThan(years * 100);
     }
 }

@@ -63,14 +63,14 @@ class ShardTaskTest {
 
         EcCluster changed = new EcCluster(servers(4), Map.of(ONE, List.of(copy(3, ENCODED_SECONDS + 1, 950))), Map.of(ONE, volume));
         assertThat(plan(changed, 2_000).tasks()).isEmpty();
-        assertThat(plan(changed, 2_000).stuck()).singleElement().asString().contains("12 of 14 shards beside plain copies");
+        assertThat(plan(changed, 2_000).stuck()).singleElement().asString().contains("12 of 14 shards as well as regular replicas");
     }
 
     @Test
     void volumesWithTooFewShardsNeedAPerson() {
         EcCluster cluster = new EcCluster(servers(4), Map.of(), Map.of(ONE, coded(0b1111, 0b1111_0000)));
         assertThat(plan(cluster, 2_000).tasks()).isEmpty();
-        assertThat(plan(cluster, 2_000).stuck()).singleElement().asString().contains("8 shards left, and 10 are needed");
+        assertThat(plan(cluster, 2_000).stuck()).singleElement().asString().contains("has only 8 of the 10 shards needed");
     }
 
     @Test
@@ -83,6 +83,6 @@ class ShardTaskTest {
         EcCluster small = new EcCluster(servers(3), cluster.plain(), Map.of());
         assertThat(plan(small, 1_060).tasks()).isEmpty();
         assertThat(plan(small, 1_060).stuck()).singleElement().asString()
-                .contains("its copies survive the loss of any 1 server, shards would survive that of no server");
+                .contains("its replicas tolerate the loss of any 1 server, whereas shards would tolerate the loss of" + " no server");
     }
 }

@@ -101,7 +101,7 @@ final class ClientMachine {
             AssignResponse answer = master(master, ASSIGN_SECONDS).assign(wish);
             return answer.getError().isEmpty() ? Optional.of(answer) : Optional.empty();
         } catch (StatusRuntimeException refused) {
-            world.history().note(machine + " gets no place from " + master + ": " + refused.getMessage());
+            world.history().note(machine + " got no assignment from " + master + ": " + refused.getMessage());
             return Optional.empty();
         }
     }
@@ -149,7 +149,7 @@ final class ClientMachine {
             }
             if (!stored.get() && server.store.hasLost(id.volume().bits())) return;
             if (!stored.get()) {
-                world.history().isBroken("what was given out can be written", server + " did not take " + id);
+                world.history().isBroken("assigned file ids are writable", server + " rejected " + id);
                 return;
             }
             servers.add(server);

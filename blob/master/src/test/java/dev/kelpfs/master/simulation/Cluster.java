@@ -40,7 +40,7 @@ final class Cluster {
 
     MasterMachine master(Machine machine) {
         return masters.stream().filter(master -> master.machine == machine).findAny()
-                .orElseThrow(() -> new IllegalArgumentException(machine + " is no master"));
+                .orElseThrow(() -> new IllegalArgumentException(machine + " is not a master"));
     }
 
     Optional<MasterMachine> leader() {
@@ -50,12 +50,12 @@ final class Cluster {
     /** The server that listens at {@code host:port}. */
     VolumeMachine server(String url) {
         return servers.stream().filter(server -> server.machine.address.http().equals(url)).findAny()
-                .orElseThrow(() -> new IllegalArgumentException("no server has the address " + url));
+                .orElseThrow(() -> new IllegalArgumentException("no server with address " + url));
     }
 
     VolumeMachine serverNamed(String name) {
         return servers.stream().filter(server -> server.machine.name.equals(name)).findAny()
-                .orElseThrow(() -> new IllegalArgumentException("no server is named " + name));
+                .orElseThrow(() -> new IllegalArgumentException("no server named " + name));
     }
 
     List<VolumeMachine> holdersOf(int volume) {
@@ -90,10 +90,10 @@ final class Cluster {
                 history.isBroken("writers are sent to volumes that exist", server + " has no volume " + volume);
             }
             if (!master.log().read(state -> isRegistered(state.registry(), volume, url))) {
-                history.isBroken("a volume is written to once the registry holds it", "volume " + volume + " on " + server);
+                history.isBroken("only registered volumes are written to", "volume " + volume + " on " + server);
             }
             if (isLongGone(server, master.machine, leadsSince.get(master.machine.name))) {
-                history.isBroken("servers that are long gone are not written to", server + " died at "
+                history.isBroken("long-dead servers are not written to", server + " died at "
                         + server.machine.deadSinceNanos / 1_000_000 + " ms, and " + master + " leads term " + term);
             }
         }

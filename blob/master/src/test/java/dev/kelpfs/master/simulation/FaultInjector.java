@@ -33,7 +33,7 @@ final class FaultInjector {
     /** Repairs all faults. */
     void end() {
         over = true;
-        world.history().note("trouble is over");
+        world.history().note("fault injection ends");
         List<Machine> all = machines();
         for (Machine from : all) {
             for (Machine to : all) world.network().heal(from, to);
@@ -71,7 +71,7 @@ final class FaultInjector {
             case 12 -> anyServer().cutConnections();
             case 13 -> jumpOrRestartAll();
             case 14 -> leaderOrAny().refuseProposalsFor(Duration.ofNanos(millis(500, 6000)));
-            default -> throw new IllegalStateException("no such trouble");
+            default -> throw new IllegalStateException("unknown fault type");
         }
     }
 
@@ -84,7 +84,7 @@ final class FaultInjector {
         List<Machine> all = machines();
         Machine machine = all.get(random.nextInt(all.size()));
         machine.wallOffset = Duration.ofSeconds(random.nextLong(-1_000_000, 1_000_000));
-        world.history().note("the clock of " + machine + " is wrong by " + machine.wallOffset);
+        world.history().note("the clock of " + machine + " is skewed by " + machine.wallOffset);
     }
 
     private void kill(MasterMachine master, boolean withPower) {
@@ -133,7 +133,7 @@ final class FaultInjector {
         SimulatedProcess life = machine.life;
         if (life == null) return;
         if (life.isPaused()) {
-            world.history().note(machine + " goes on");
+            world.history().note(machine + " resumes");
             machine.resumedNanos = world.time().nanos();
         }
         machine.troubled(world.time().nanos());
@@ -146,13 +146,13 @@ final class FaultInjector {
         boolean fromClientsToo = random.nextBoolean();
         List<Machine> others = machines().stream()
                 .filter(other -> other != machine && (fromClientsToo || !clients.contains(other))).toList();
-        world.history().note(machine + " is cut off, kind " + kind + (fromClientsToo ? "" : ", not from clients"));
+        world.history().note(machine + " is partitioned, kind " + kind + (fromClientsToo ? "" : ", not from clients"));
         for (Machine other : others) {
             if (kind != 1) world.network().cut(machine, other);
             if (kind != 2) world.network().cut(other, machine);
         }
         world.time().after(millis(200, 8000), () -> {
-            world.history().note(machine + " is reached again");
+            world.history().note(machine + " is reachable again");
             others.forEach(other -> healBoth(machine, other));
         });
     }
@@ -164,7 +164,7 @@ final class FaultInjector {
         Machine other = all.get(random.nextInt(all.size()));
         if (other == master) return;
         boolean both = random.nextBoolean();
-        world.history().note(master + " does not reach " + other + (both ? " nor the other way round" : ""));
+        world.history().note(master + " cannot reach " + other + (both ? " and vice versa" : ""));
         world.network().cut(master, other);
         if (both) world.network().cut(other, master);
         world.time().after(millis(200, 10_000), () -> healBoth(master, other));

@@ -58,13 +58,13 @@ final class InvariantChecker {
 
     private StoredFiles files() {
         StoredFiles known = files;
-        if (known == null) throw new IllegalStateException("nothing is watched yet");
+        if (known == null) throw new IllegalStateException("watch() has not been called");
         return known;
     }
 
     private Cluster cluster() {
         Cluster known = cluster;
-        if (known == null) throw new IllegalStateException("nothing is watched yet");
+        if (known == null) throw new IllegalStateException("watch() has not been called");
         return known;
     }
 
@@ -78,7 +78,7 @@ final class InvariantChecker {
 
     void bug(String where, Throwable bug) {
         if (broken != null) return;
-        broken = "no thread dies: one of " + where + " did";
+        broken = "no thread dies: uncaught exception in " + where;
         cause = bug;
     }
 
@@ -121,7 +121,7 @@ final class InvariantChecker {
     /** A master applied an entry of the log. */
     void applied(int index, Entry entry, ApplyResult applied) {
         if (index <= appliedEntries.size()) {
-            if (appliedEntries.get(index - 1) != entry) isBroken("all masters apply the same", "entry " + index + " differs: " + entry);
+            if (appliedEntries.get(index - 1) != entry) isBroken("all masters apply the same entries", "entry " + index + " differs: " + entry);
         } else if (index == appliedEntries.size() + 1) {
             appliedEntries.add(entry);
             if (applied instanceof ApplyResult.KeysReserved(long first, long count)) reserved(entry.term(), first, count);
@@ -149,27 +149,27 @@ final class InvariantChecker {
         long first = id.key().bits();
         long last = first + answer.getCount() - 1;
         issued++;
-        note(by + " gives out " + answer.getFid() + " and " + (answer.getCount() - 1) + " more at " + cluster().names(answer));
+        note(by + " assigns " + answer.getFid() + " and " + (answer.getCount() - 1) + " more on " + cluster().names(answer));
         Map.Entry<Long, Long> before = keys.floorEntry(last);
         if (before != null && before.getValue() >= first) {
-            isBroken("a key is given out once", by + " gave out " + first + " to " + last + " after " + before);
+            isBroken("keys are allocated only once", by + " allocated " + first + " to " + last + " after " + before);
         }
         keys.put(first, last);
         int volume = id.volume().bits();
         cluster().holdersOf(volume).stream().filter(server -> server.store.holdsAny(volume, first, last)).findAny().ifPresent(server ->
-                isBroken("no key is given out that a volume holds", by + " gave out " + first + " of volume " + volume + " on " + server));
+                isBroken("keys already in a volume are not allocated", by + " allocated " + first + " in volume " + volume + " on " + server));
         MasterMachine master = cluster().master(by);
         if (!(master.log().leadership() instanceof Leadership.Leading(long term))) {
-            isBroken("who gives out keys leads", by + " is " + master.log().leadership());
+            isBroken("only the leader allocates keys", by + " is " + master.log().leadership());
             return;
         }
-        if (!master.log().holdsLease()) isBroken("who gives out keys has its lease", by + " lost that of term " + term);
+        if (!master.log().holdsLease()) isBroken("keys are allocated only under the lease", by + " lost its lease for term " + term);
         Map.Entry<Long, Long> range = reservedIn.floorEntry(first);
         if (range == null || range.getValue() != term) {
-            isBroken("keys come from a range of the own term", by + " gave out " + first + " in term " + term + ", of " + range);
+            isBroken("keys come from a range reserved in the current term", by + " allocated " + first + " in term " + term + " from range " + range);
         }
-        if (leaders.get(term) != by) isBroken("who gives out keys was elected", by + " in term " + term);
-        if (term < issuedTerm) isBroken("nobody gives out keys after a later leader did", by + " in term " + term + " after " + issuedTerm);
+        if (leaders.get(term) != by) isBroken("only an elected master allocates keys", by + " in term " + term);
+        if (term < issuedTerm) isBroken("no master allocates keys after a later leader has done so", by + " in term " + term + " after " + issuedTerm);
         issuedTerm = Math.max(issuedTerm, term);
         files().issued(by, volume, first);
         cluster().checkPlaces(master, term, volume, answer);

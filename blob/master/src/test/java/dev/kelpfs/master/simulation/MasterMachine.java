@@ -84,7 +84,7 @@ final class MasterMachine {
         SimulatedProcess life = machine.life;
         MasterParts running = parts;
         if (life == null || running == null) return;
-        world.history().note(machine + " stops in order");
+        world.history().note(machine + " shuts down gracefully");
         machine.troubled(world.time().nanos());
         life.start(running::stop);
     }
@@ -93,7 +93,7 @@ final class MasterMachine {
     void refuseProposalsFor(Duration length) {
         SimulatedLog known = log;
         if (!machine.isUp() || known == null) return;
-        world.history().note("the log of " + machine + " takes nothing for " + length.toMillis() + " ms");
+        world.history().note("the log of " + machine + " rejects proposals for " + length.toMillis() + " ms");
         machine.troubled(world.time().nanos());
         known.refuseProposalsFor(length);
     }

@@ -27,8 +27,8 @@ class MastersSimulationTest {
             places.add(outcome.placesGiven());
             steps.add(outcome.steps());
         });
-        System.out.println(rounds + " clusters gave out " + places + " places, stored " + files + " files, in " + steps + " steps");
-        assertThat(files.sum()).as("work was done in trouble").isGreaterThan(rounds * 10);
+        System.out.println(rounds + " clusters made " + places + " assignments and stored " + files + " files in " + steps + " steps");
+        assertThat(files.sum()).as("progress was made despite faults").isGreaterThan(rounds * 10);
     }
 
     @Test

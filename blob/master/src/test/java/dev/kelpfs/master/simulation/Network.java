@@ -97,7 +97,7 @@ final class Network {
 
     Machine at(String grpcAddress) {
         Machine machine = byGrpcAddress.get(grpcAddress);
-        if (machine == null) throw new IllegalArgumentException("no machine has the address " + grpcAddress);
+        if (machine == null) throw new IllegalArgumentException("no machine with address " + grpcAddress);
         return machine;
     }
 

@@ -20,7 +20,7 @@ final class Recovery {
 
     private final Simulation.World world;
     private final ClientMachine client;
-    private String missing = "nothing was tried";
+    private String missing = "nothing attempted yet";
     private boolean over;
 
     Recovery(Simulation.World world, ClientMachine client) {
@@ -47,7 +47,7 @@ final class Recovery {
     }
 
     private void awaitPlace(MasterMachine master, String placement) throws InterruptedException {
-        missing = master + " gives no place for " + placement;
+        missing = master + " returns no assignment for " + placement;
         Optional<AssignResponse> place = assign(master, placement);
         while (place.isEmpty()) {
             client.life().sleep(AGAIN);
@@ -63,7 +63,7 @@ final class Recovery {
     private void awaitVolume(MasterMachine master, int volume) throws InterruptedException {
         Optional<List<String>> found = client.lookUp(master.machine, volume);
         while (found.isEmpty() || !Set.copyOf(found.get()).equals(holders(volume))) {
-            missing = master + " finds volume " + volume + " at " + found + " instead of " + holders(volume);
+            missing = master + " locates volume " + volume + " on " + found + " instead of " + holders(volume);
             client.life().sleep(AGAIN);
             found = client.lookUp(master.machine, volume);
         }
@@ -78,8 +78,7 @@ final class Recovery {
                     .map(RegisteredReplica::getVolumeId).collect(Collectors.toSet()));
             Set<Integer> held = server.store.list().stream().map(VolumeInformationMessage::getId).collect(Collectors.toSet());
             if (isUp && registered.equals(held)) return;
-            missing = "the registry of " + master + " says that " + server + " is " + (isUp ? "up" : "down") + " and has " + registered
-                    + " instead of " + held;
+            missing = "the registry of " + master + " lists " + server + " as " + (isUp ? "up" : "down") + " with " + registered + " instead of " + held;
             client.life().sleep(AGAIN);
         }
     }

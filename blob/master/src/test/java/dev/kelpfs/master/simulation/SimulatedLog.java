@@ -77,7 +77,7 @@ final class SimulatedLog implements StateLog {
 
     private ConsensusNode node() {
         ConsensusNode known = node;
-        if (known == null) throw new IllegalStateException("nobody decides yet");
+        if (known == null) throw new IllegalStateException("no consensus node attached yet");
         return known;
     }
 
@@ -102,7 +102,7 @@ final class SimulatedLog implements StateLog {
     }
 
     private void fail(CompletableFuture<ApplyResult> result) {
-        life.start(() -> result.completeExceptionally(new NotCommittedException("whether " + life.machine.name + " leads is not known")));
+        life.start(() -> result.completeExceptionally(new NotCommittedException("leadership of " + life.machine.name + " is uncertain")));
     }
 
     @Override

@@ -55,8 +55,7 @@ final class SimulatedProcess implements Executor, Ticker, InstantSource {
             method.setAccessible(true);
             return MethodHandles.lookup().unreflect(method);
         } catch (ReflectiveOperationException | RuntimeException other) {
-            throw new IllegalStateException("the simulation schedules virtual threads itself, which this JDK does not allow;"
-                    + " run it on JDK 25 with --add-opens java.base/java.lang=ALL-UNNAMED", other);
+            throw new IllegalStateException("the simulation needs a custom virtual thread scheduler, which this JDK does not allow;" + " run it on JDK 25 with --add-opens java.base/java.lang=ALL-UNNAMED", other);
         }
     }
 

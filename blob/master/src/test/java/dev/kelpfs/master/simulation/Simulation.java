@@ -117,7 +117,7 @@ final class Simulation {
         Recovery recovery = new Recovery(world, clients.getFirst());
         recovery.begin();
         time.runUntil(troubled + Recovery.LONGEST.toNanos(), () -> history.isIntact() && !recovery.isOver());
-        if (!recovery.isOver()) history.isBroken("the cluster is whole again soon after trouble is over", recovery.missing());
+        if (!recovery.isOver()) history.isBroken("the cluster recovers soon after the last fault", recovery.missing());
         history.check();
         return new Outcome(history.fingerprint(), time.schedule(), time.steps(), world.files().count(), history.issued());
     }

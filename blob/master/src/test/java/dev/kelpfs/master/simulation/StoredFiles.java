@@ -53,18 +53,18 @@ final class StoredFiles {
     /** Called when a volume is created on a server. */
     void allocated(VolumeMachine server, AllocateVolumeRequest request) {
         int volume = request.getVolumeId();
-        history.note(server + " makes volume " + volume + " " + request.getReplication() + " " + request.getCollection());
+        history.note(server + " creates volume " + volume + " " + request.getReplication() + " " + request.getCollection());
         Made known = made.computeIfAbsent(volume, id -> new Made(request, new HashSet<>()));
         Brought foreign = brought;
         if (foreign != null) {
             boolean late = broughtSinceNanos > 0 && time.nanos() - broughtSinceNanos > GROWTH_NANOS;
             boolean clashes = late ? volume <= foreign.lastVolume : volume >= foreign.firstVolume && volume <= foreign.lastVolume;
-            if (clashes) history.isBroken("volume ids go on above those that a server brought along", server + " shall make " + volume);
+            if (clashes) history.isBroken("new volume ids are above imported ones", server + " was told to create " + volume);
         }
         int copies = ReplicaPlacement.parse(request.getReplication()).copies();
         boolean same = known.request.equals(request) && known.servers.add(server) && known.servers.size() <= copies;
         if (!same || server.store.has(volume)) {
-            history.isBroken("a volume id is one volume", server + " shall make volume " + volume + ", which " + known.servers + " have");
+            history.isBroken("volume ids are unique", server + " was told to create volume " + volume + ", which exists on " + known.servers);
         }
     }
 
@@ -79,21 +79,21 @@ final class StoredFiles {
         boolean isNew = foreign != null
                 && change.getReplicasList().stream().anyMatch(replica -> replica.getNodeId().equals(foreign.server.machine.name));
         if (isNew && highestReserved < foreign.largestKey) {
-            history.isBroken("volumes that a server brought along are registered once keys go on above those in them",
-                    "keys are reserved up to " + highestReserved + ", and " + foreign.server + " brought " + foreign.largestKey);
+            history.isBroken("imported volumes are registered only after keys above theirs are reserved",
+                    "keys are reserved up to " + highestReserved + ", but " + foreign.server + " imported " + foreign.largestKey);
         }
         for (ReplicaName replica : change.getRemovedReplicasList()) {
             VolumeMachine server = cluster.serverNamed(replica.getNodeId());
             if (server.store.has(replica.getVolumeId())) {
-                history.isBroken("the registry lets a volume go only when its server has it no more",
-                        "volume " + replica.getVolumeId() + " of " + server);
+                history.isBroken("a volume is unregistered only after its server has dropped it",
+                        "volume " + replica.getVolumeId() + " on " + server);
             }
         }
     }
 
     /** Called when a server with existing volumes joins. */
     void brought(VolumeMachine server, int firstVolume, int lastVolume) {
-        history.note(server + " brings volumes " + firstVolume + " to " + lastVolume + ", keys to " + server.store.largestKey());
+        history.note(server + " imports volumes " + firstVolume + " to " + lastVolume + " with keys up to " + server.store.largestKey());
         brought = new Brought(server, firstVolume, lastVolume, server.store.largestKey());
     }
 
@@ -103,8 +103,7 @@ final class StoredFiles {
         if (known == null || !cluster.isRegistered(leader, known.server, known.lastVolume)) return;
         if (broughtSinceNanos == 0) broughtSinceNanos = time.nanos();
         if (volume < known.firstVolume || volume > known.lastVolume || firstKey > known.largestKey) return;
-        history.isBroken("keys go on above those that a server brought along", leader + " gives out " + firstKey + " of volume "
-                + volume + ", and " + known.server + " brought " + known.largestKey);
+        history.isBroken("new keys are above imported ones", leader + " allocates " + firstKey + " in volume " + volume + ", but " + known.server + " imported " + known.largestKey);
     }
 
     /** Called when all replicas of a file were acknowledged. */
@@ -153,23 +152,23 @@ final class StoredFiles {
     void lookedUp(Machine master, int volume, VolumeIdLocation entry, Set<VolumeMachine> certain) {
         // Also while its servers are down: the registry must keep their volumes.
         if (written.containsKey(volume) && entry.getError().contains("not found")) {
-            history.isBroken("a volume with files is not \"not found\"", master + " says \"" + entry.getError() + "\"");
+            history.isBroken("a non-empty volume is never \"not found\"", master + " returned \"" + entry.getError() + "\"");
         }
         List<String> urls = entry.getLocationsList().stream().map(Location::getUrl).toList();
         Set<VolumeMachine> stillCertain = certain(master, volume);
         certain.stream().filter(stillCertain::contains).filter(server -> !urls.contains(server.machine.address.http())).findAny()
-                .ifPresent(server -> history.isBroken("no lookup loses a server that nothing happened to",
-                        master + " names " + urls + " for " + volume + ", without " + server + "; " + entry.getError()));
+                .ifPresent(server -> history.isBroken("lookups never omit a healthy server",
+                        master + " returned " + urls + " for " + volume + ", without " + server + "; " + entry.getError()));
         for (Location location : entry.getLocationsList()) {
             VolumeMachine server = cluster.server(location.getUrl());
             if (written.containsKey(volume) && !server.store.has(volume)) {
-                history.isBroken("lookups name servers that have the volume", master + " names " + server + " for " + volume);
+                history.isBroken("lookups return only servers that have the volume", master + " returned " + server + " for " + volume);
             }
         }
     }
 
     /** Called for the result of a read. */
     void read(File file, VolumeMachine server, boolean found) {
-        if (!found) history.isBroken("what was acknowledged is read back", server + " does not have " + file);
+        if (!found) history.isBroken("acknowledged files can be read back", server + " does not have " + file);
     }
 }

@@ -57,7 +57,7 @@ final class VolumeMachine {
         SimulatedProcess life = machine.life;
         SimulatedHeartbeat known = heartbeat;
         if (life == null || known == null) return;
-        world.history().note(machine + " says farewell");
+        world.history().note(machine + " deregisters");
         machine.troubled(world.time().nanos());
         life.start(known::farewell);
     }
@@ -75,7 +75,7 @@ final class VolumeMachine {
     void cutConnections() {
         SimulatedProcess life = machine.life;
         if (life == null) return;
-        world.history().note("the connections of " + machine + " break");
+        world.history().note(machine + " loses its connections");
         machine.troubled(world.time().nanos());
         life.openCalls().forEach(SimulatedCall::cut);
     }

@@ -49,11 +49,11 @@ class EcShardsTest {
         cluster.pass(Duration.ofSeconds(1));
         send(newer, REGULAR_HEARTBEAT);
         assertThat(cluster.topology.hasCompleteShards("a")).isFalse();
-        assertThat(cluster.registeredShards("a", 8)).as("it has not spoken of shards yet").isEqualTo(0b1);
+        assertThat(cluster.registeredShards("a", 8)).as("the server has not reported shards yet").isEqualTo(0b1);
 
         HeartbeatSession newest = connected("newest");
         send(newest, Heartbeat.newBuilder().addEcShards(shards(7, 0, 0b1010)));
-        assertThat(cluster.registeredShards("a", 7)).as("the stream may be a leftover").isEqualTo(0b1111);
+        assertThat(cluster.registeredShards("a", 7)).as("the stream may be stale").isEqualTo(0b1111);
         assertThat(cluster.registeredShards("a", 8)).isEqualTo(0b1);
         cluster.pass(Duration.ofSeconds(1));
         send(newest, REGULAR_HEARTBEAT);

@@ -64,7 +64,7 @@ class HeartbeatProcessorTest {
                 case LONG -> 7L;
                 case BOOLEAN -> true;
                 case STRING -> "ssd";
-                default -> throw new AssertionError("say how " + field + " is set");
+                default -> throw new AssertionError("no test value for " + field);
             });
             send(stream, heartbeat("a", 80, reported.build()));
             List<VolumeInformationMessage> described = cluster.topology.describe(VolumeFilter.ALL).getDataCenterInfos(0).getRackInfos(0)
@@ -134,7 +134,7 @@ class HeartbeatProcessorTest {
         cluster.changes.clear();
         HeartbeatSession newer = cluster.stream("newer");
         assertThat(send(newer, heartbeat("a", 8080, volume(1, "000", 10)))).isEqualTo(FIRST);
-        assertThat(cluster.closed).singleElement().asString().startsWith("a: a newer stream");
+        assertThat(cluster.closed).singleElement().asString().startsWith("a: replaced by a newer stream");
         cluster.topology.streamEnded(stream);
         assertThat(send(stream, heartbeat("a", 8080))).isEqualTo(new HeartbeatOutcome.Ignored());
         assertThat(cluster.changes).isEmpty();
@@ -199,7 +199,7 @@ class HeartbeatProcessorTest {
         send(stream, heartbeat("a", 8080, volume(2, "000", 10)).addDeletedVolumes(shortInfo(3)));
         cluster.register();
         assertThat(cluster.registered("a")).containsExactly(2);
-        assertThat(cluster.missing("a")).as("not the deleted one").containsExactly(1);
+        assertThat(cluster.missing("a")).as("excludes the deleted volume").containsExactly(1);
         assertThat(cluster.topology.hasDeleted("a", new VolumeId(1))).isFalse();
         send(stream, heartbeat("a", 8080, volume(1, "000", 10), volume(2, "000", 10)));
         cluster.register();
@@ -221,7 +221,7 @@ class HeartbeatProcessorTest {
         cluster.pass(Duration.ofSeconds(1));
         send(stream, heartbeat("a", 8080));
         cluster.register();
-        assertThat(cluster.missing("a")).as("one copy is left").containsExactly(1);
+        assertThat(cluster.missing("a")).as("only one replica is left").containsExactly(1);
         send(cluster.stream("c"), heartbeat("c", 8082, volume(1, "001", 10)));
         cluster.registryDiffers("a");
         cluster.register();
@@ -237,14 +237,14 @@ class HeartbeatProcessorTest {
         HeartbeatSession newer = cluster.stream("newer");
         send(newer, heartbeat("a", 8080, volume(1, "000", 10), volume(2, "001", 10)));
         cluster.register();
-        assertThat(cluster.topology.placementDoubt(new VolumeId(1))).contains("had replication 001 before a came back with 000");
+        assertThat(cluster.topology.placementDoubt(new VolumeId(1))).contains("had replication 001 before a reconnected with 000");
         assertThat(cluster.topology.placementDoubt(new VolumeId(2))).isEmpty();
 
         cluster.pass(Duration.ofSeconds(1));
         send(newer, heartbeat("a", 8080, volume(1, "000", 10), volume(2, "000", 10)));
         cluster.register();
         assertThat(cluster.topology.placementDoubt(new VolumeId(1))).isNotEmpty();
-        assertThat(cluster.topology.placementDoubt(new VolumeId(2))).as("changed while it was connected").isEmpty();
+        assertThat(cluster.topology.placementDoubt(new VolumeId(2))).as("changed while connected").isEmpty();
     }
 
     @Test

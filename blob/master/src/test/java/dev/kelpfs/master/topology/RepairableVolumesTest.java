@@ -28,7 +28,7 @@ class RepairableVolumesTest {
     void thePlanIsThatOfAllVolumes() {
         int[] planned = new int[1];
         SeededRounds.run("RepairableVolumesTest", ROUNDS, seed -> planned[0] += run(seed.random()));
-        assertThat(planned[0]).as("there was something to repair").isGreaterThan(ROUNDS);
+        assertThat(planned[0]).as("repairs were exercised").isGreaterThan(ROUNDS);
     }
 
     private static int run(RandomGenerator random) {

@@ -34,7 +34,7 @@ class VolumeLocatorTest {
         Holders refusing = new Holders(List.of(), List.of("a"), List.of());
         Found found = new VolumeLocator(volume -> Optional.empty(), volume -> refusing, () -> true).find(VOLUME, "");
         assertThat(found).isInstanceOfSatisfying(Found.Unavailable.class, unavailable -> assertThat(unavailable.reason())
-                .contains("7 lies on a", "log"));
+                .contains("7 is stored on a", "log"));
     }
 
     /** The server connected between the check of the topology and that of the registry, and seems to run without its volume. */

@@ -66,7 +66,8 @@ class WritabilityTest {
         send(b, heartbeat("b", 2, volume(1, "001", 10).toBuilder().setCollection("other").build()));
         cluster.register();
         assertThat(cluster.writable("001")).isEmpty();
-        assertThat(cluster.topology.conflicts(10)).singleElement().asString().contains("volume 1 on b has collection:other");
+        assertThat(cluster.topology.conflicts(10)).singleElement().asString()
+                .contains("volume 1 has collection:other", " on b but ");
         assertThat(cluster.topology.locate(new VolumeId(1)).orElseThrow().locations()).hasSize(2);
     }
 
@@ -180,7 +181,7 @@ class WritabilityTest {
         assertThat(cluster.topology.locate(new VolumeId(1))).isPresent();
         assertThat(cluster.topology.nodes().getFirst().problem()).contains("18446744073709551615");
         send(cluster.stream("a again"), heartbeat("a", 1, volume(1, "000", 10)));
-        assertThat(cluster.writable("000")).as("the file was deleted, and the server restarted").containsExactly("1");
+        assertThat(cluster.writable("000")).as("the file was deleted and the server restarted").containsExactly("1");
     }
 
     @Test

@@ -27,7 +27,7 @@ class VacuumRulesTest {
         assertThat(VacuumPolicy.evaluate(volume(10, 1, false, ""), ALL)).isInstanceOf(VacuumPolicy.Decision.Ask.class);
         assertThat(VacuumPolicy.evaluate(volume(0, 1, false, ""), ALL)).isInstanceOf(VacuumPolicy.Decision.Ask.class);
         assertThat(VacuumPolicy.evaluate(volume(0, 0, false, ""), ALL)).isInstanceOf(VacuumPolicy.Decision.Clean.class);
-        assertThat(VacuumPolicy.evaluate(volume(10, 1, true, ""), ALL)).isEqualTo(new VacuumPolicy.Decision.NotNow("it is read-only"));
+        assertThat(VacuumPolicy.evaluate(volume(10, 1, true, ""), ALL)).isEqualTo(new VacuumPolicy.Decision.NotNow("read-only"));
         assertThat(VacuumPolicy.evaluate(volume(10, 1, false, "1 of 2"), ALL)).isEqualTo(new VacuumPolicy.Decision.NotNow("1 of 2"));
     }
 
@@ -90,7 +90,7 @@ class VacuumRulesTest {
         lives.set(false);
         assertThat(vacuum.isEnabled()).isTrue();
         lives.set(true);
-        assertThat(vacuum.isEnabled()).as("it was cleared for good").isTrue();
+        assertThat(vacuum.isEnabled()).as("the override was cleared permanently").isTrue();
         vacuum.set(false, false);
         vacuum.set(true, true);
         assertThat(vacuum.isEnabled()).isFalse();

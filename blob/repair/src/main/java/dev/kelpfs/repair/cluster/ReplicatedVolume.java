@@ -16,7 +16,7 @@ public record ReplicatedVolume(
         VolumeId id, CollectionName collection, ReplicaPlacement placement, Ttl ttl, List<VolumeReplica> replicas, String contradiction) {
     public ReplicatedVolume {
         replicas = List.copyOf(replicas);
-        if (replicas.isEmpty()) throw new IllegalArgumentException("volume " + id + " has no copy");
+        if (replicas.isEmpty()) throw new IllegalArgumentException("volume " + id + " has no replicas");
     }
 
     public List<StorageServer> servers() {

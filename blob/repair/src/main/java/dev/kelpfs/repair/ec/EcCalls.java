@@ -92,7 +92,7 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
 
     /** Copies the list of deletions from one server to another, which adds them to its own. */
     void copyJournal(ServerAddress from, ServerAddress to) throws StepFailedException {
-        servers().ask("copy the deletions in volume " + id + " from " + from, to, VolumeServers.SHORT,
+        servers().ask("copy the deletion journal of volume " + id + " from " + from, to, VolumeServers.SHORT,
                 stub -> stub.volumeEcShardsCopy(copying(from).setCopyEcjFile(true).build()));
     }
 
@@ -167,7 +167,7 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
     /** Removes all shards that were made before some time. */
     void deleteOlderShards(ServerAddress server, long encodeEpochNanos) throws StepFailedException {
         context.requireLock();
-        servers().ask("delete the outdated shards of volume " + id, server, VolumeServers.SHORT, stub -> stub.volumeEcShardsDelete(
+        servers().ask("delete the stale shards of volume " + id, server, VolumeServers.SHORT, stub -> stub.volumeEcShardsDelete(
                 VolumeEcShardsDeleteRequest.newBuilder().setVolumeId(id.bits()).setCollection(collection.text())
                         .setFullTeardown(true).setEncodeTsNs(encodeEpochNanos).build()));
     }

@@ -44,7 +44,7 @@ public record EcContext(
 
     /** Throws if the admin lock may have been lost. */
     void requireLock() throws StepFailedException {
-        if (!mayGoOn.getAsBoolean()) throw new StepFailedException("the lock is lost; nothing further was begun. Repeat the command");
+        if (!mayGoOn.getAsBoolean()) throw new StepFailedException("admin lock lost; no further steps were started. Run the command again");
     }
 
     /**
@@ -59,6 +59,6 @@ public record EcContext(
             Duration longer = Duration.ofMillis((long) FIRST_PAUSE_MILLIS << Math.min(look, MAX_DOUBLINGS));
             pause.of(longer.compareTo(MAX_PAUSE) < 0 ? longer : MAX_PAUSE);
         }
-        throw new StepFailedException("the master does not know " + what + "; see the logs of the servers");
+        throw new StepFailedException("timed out waiting for the master to see " + what + "; check the server logs");
     }
 }

@@ -29,7 +29,7 @@ record EncodingCalls(RpcChannels channels) {
             return Optional.of(stub(server, LIST_TIMEOUT).list(EncodingsRequest.getDefaultInstance()).getVolumesList());
         } catch (StatusRuntimeException failed) {
             if (failed.getStatus().getCode() == Status.Code.UNIMPLEMENTED) return Optional.empty();
-            throw failed("tell the ratios of its erasure-coded volumes", server, failed);
+            throw failed("list the ratios of its erasure-coded volumes", server, failed);
         }
     }
 
@@ -41,7 +41,7 @@ record EncodingCalls(RpcChannels channels) {
                     .setVolumeId(volume.bits()).setCollection(collection.text())
                     .setDataShards(ratio.data()).setParityShards(ratio.parity()).build());
         } catch (StatusRuntimeException failed) {
-            throw failed("encode volume " + volume + " by " + ratio, server, failed);
+            throw failed("encode volume " + volume + " with ratio " + ratio, server, failed);
         }
     }
 
@@ -51,6 +51,6 @@ record EncodingCalls(RpcChannels channels) {
     }
 
     private static StepFailedException failed(String what, ServerAddress server, StatusRuntimeException failed) {
-        return new StepFailedException(server + " did not " + what + ": " + GrpcStatusText.of(failed.getStatus()), failed);
+        return new StepFailedException(server + " failed to " + what + ": " + GrpcStatusText.of(failed.getStatus()), failed);
     }
 }

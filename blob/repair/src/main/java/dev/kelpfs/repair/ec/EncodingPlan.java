@@ -42,7 +42,6 @@ public record EncodingPlan(ServerAddress source, List<Move> moves, VolumeShards 
     /** One line for administrators. */
     @Override
     public String toString() {
-        return result + ": " + result.ratio() + " shards on " + result.shards().size() + " servers, made on " + source
-                + "; they survive the loss of " + after + ", its copies that of " + before;
+        return result + ": " + result.ratio() + " shards on " + result.shards().size() + " servers, encoded on " + source + "; shards tolerate the loss of " + after + ", replicas the loss of " + before;
     }
 }

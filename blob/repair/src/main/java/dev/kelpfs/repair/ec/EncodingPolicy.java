@@ -20,9 +20,9 @@ public record EncodingPolicy(Function<String, Optional<ShardRatio>> ratios, doub
 
     public EncodingPolicy {
         if (!(fullPercent >= 0 && fullPercent <= PERCENT)) {
-            throw new IllegalArgumentException("a volume is 0 to 100 percent full, got " + fullPercent);
+            throw new IllegalArgumentException("full percentage must be between 0 and 100, got " + fullPercent);
         }
-        if (quietFor.isNegative()) throw new IllegalArgumentException("the quiet time must not be negative, got " + quietFor);
+        if (quietFor.isNegative()) throw new IllegalArgumentException("quiet period must not be negative, got " + quietFor);
     }
 
     /**

@@ -61,7 +61,7 @@ public record FaultTolerance(int servers, int racks, int dataCenters) {
         if (servers > 0) parts.add(count(servers, "server"));
         if (racks > 0) parts.add(count(racks, "rack"));
         if (dataCenters > 0) parts.add(count(dataCenters, "data center"));
-        return parts.isEmpty() ? "no server" : String.join(", or of ", parts);
+        return parts.isEmpty() ? "no server" : String.join(" or ", parts);
     }
 
     private static String count(int number, String what) {

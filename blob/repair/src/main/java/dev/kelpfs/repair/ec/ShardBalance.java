@@ -47,10 +47,9 @@ public final class ShardBalance {
         /** Describes the steps, one line for each. */
         public List<String> describe() {
             List<String> lines = new ArrayList<>();
-            outdated.forEach(server -> lines.add(volume + ": shards of an earlier encoding go from " + server));
-            surplus.forEach((server, bits) -> lines.add(volume + ": " + Integer.bitCount(bits)
-                    + " shards that other servers have too go from " + server));
-            moves.forEach(move -> lines.add(volume + ": shard " + move.shard() + " goes from " + move.from() + " to " + move.to()));
+            outdated.forEach(server -> lines.add(volume + ": delete stale shards from " + server));
+            surplus.forEach((server, bits) -> lines.add(volume + ": delete " + Integer.bitCount(bits) + " duplicate shards from " + server));
+            moves.forEach(move -> lines.add(volume + ": move shard " + move.shard() + " from " + move.from() + " to " + move.to()));
             return lines;
         }
     }

@@ -33,7 +33,7 @@ public final class ShardBalancing {
             }
         }
         if (found.isEmpty()) return cluster;
-        return context.await("the shards that were mounted again", now -> found.entrySet().stream().allMatch(volume -> {
+        return context.await("the remounted shards", now -> found.entrySet().stream().allMatch(volume -> {
             VolumeShards known = now.coded().get(volume.getKey());
             return known != null && volume.getValue().entrySet().stream().allMatch(on -> known.on(on.getKey()) == on.getValue());
         }));
@@ -49,14 +49,13 @@ public final class ShardBalancing {
         for (ServerAddress server : steps.outdated()) {
             context.requireLock();
             calls.deleteOlderShards(server, volume.encodeEpochNanos());
-            context.progress().accept(volume + ": removed the shards of an earlier encoding from " + server);
+            context.progress().accept(volume + ": deleted stale shards from " + server);
         }
         for (Map.Entry<ServerAddress, Integer> surplus : steps.surplus().entrySet()) {
             context.requireLock();
             requireElsewhere(calls, steps, surplus.getKey(), surplus.getValue());
             calls.deleteShards(surplus.getKey(), surplus.getValue());
-            context.progress().accept(volume + ": removed " + Integer.bitCount(surplus.getValue()) + " shards from " + surplus.getKey()
-                    + " that other servers have too");
+            context.progress().accept(volume + ": deleted " + Integer.bitCount(surplus.getValue()) + " duplicate shards from " + surplus.getKey());
         }
         new ShardMoves(context, calls).apply(steps.moves());
     }
@@ -73,7 +72,7 @@ public final class ShardBalancing {
             calls.copyJournal(server, other);
         }
         if ((found & shards) != shards) {
-            throw new StepFailedException("the shards of volume " + calls.id() + " on " + server + " stay: no other has them all");
+            throw new StepFailedException("not deleting shards of volume " + calls.id() + " from " + server + ": some of them exist on no other server");
         }
     }
 }

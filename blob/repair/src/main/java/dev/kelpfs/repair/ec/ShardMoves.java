@@ -25,7 +25,7 @@ record ShardMoves(EcContext context, EcCalls calls) {
             int shards = route.getValue();
             calls.copy(from, to, shards);
             calls.mountShards(to, shards);
-            if ((calls.mounted(to) & shards) != shards) throw new StepFailedException(to + " does not serve the shards that it mounted");
+            if ((calls.mounted(to) & shards) != shards) throw new StepFailedException(to + " is not serving the shards it mounted");
             context.await("the shards of volume " + calls.id() + " on " + to, now -> {
                 VolumeShards known = now.coded().get(calls.id());
                 return known != null && (known.on(to) & shards) == shards;
@@ -33,7 +33,7 @@ record ShardMoves(EcContext context, EcCalls calls) {
             // The new server was not sent the deletions that came during the copy.
             calls.copyJournal(from, to);
             calls.deleteShards(from, shards);
-            context.progress().accept("volume " + calls.id() + ": " + Integer.bitCount(shards) + " shards went from " + from + " to " + to);
+            context.progress().accept("volume " + calls.id() + ": moved " + Integer.bitCount(shards) + " shards from " + from + " to " + to);
         }
     }
 }

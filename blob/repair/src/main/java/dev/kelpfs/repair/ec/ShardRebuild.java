@@ -47,7 +47,7 @@ public final class ShardRebuild {
         } finally {
             if (copied != 0) calls.deleteShards(where, copied);
         }
-        context.progress().accept(volume + ": made " + Integer.bitCount(missing) + " shards on " + where);
+        context.progress().accept(volume + ": rebuilt " + Integer.bitCount(missing) + " shards on " + where);
         VolumeShards complete = volume.with(where, volume.on(where) | missing);
         List<ShardPlacement.Move> moves = ShardPlacement.moves(complete, cluster.servers());
         new ShardMoves(context, calls).apply(moves);
@@ -59,7 +59,7 @@ public final class ShardRebuild {
         for (EcServer server : cluster.servers()) {
             int found = calls.mountWithoutIndex(server.address()) & ~volume.present();
             if (found == 0) continue;
-            context.progress().accept(volume + ": " + server + " serves " + Integer.bitCount(found) + " more shards again");
+            context.progress().accept(volume + ": recovered " + Integer.bitCount(found) + " unserved shards on " + server);
             volume = volume.with(server.address(), volume.on(server.address()) | found);
         }
         return volume;

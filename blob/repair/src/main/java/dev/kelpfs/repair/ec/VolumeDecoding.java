@@ -30,9 +30,8 @@ public final class VolumeDecoding {
         VolumeShards volume = cluster.coded().get(id);
         if (volume == null) {
             throw new StepFailedException(cluster.plain().containsKey(id)
-                    ? "volume " + id + " is a plain volume. If its decoding was interrupted and it takes no writes, run "
-                            + "volume.mark -writable"
-                    : "there is no erasure-coded volume " + id);
+                    ? "volume " + id + " is not erasure-coded. If an interrupted decode left it read-only, run volume.mark" + " -writable"
+                    : "no erasure-coded volume with id " + id);
         }
         EcCalls calls = new EcCalls(context, id, volume.collection());
         ShardedVolumeCheck check = new ShardedVolumeCheck(context.channels(), context.random());
@@ -41,13 +40,13 @@ public final class VolumeDecoding {
             if (!decodeOnOneServer(calls, volume)) {
                 context.requireLock();
                 for (ServerAddress holder : volume.shards().keySet()) calls.deleteShards(holder, EcCalls.ANY_SHARD);
-                context.progress().accept(volume + " had no files left; its shards are deleted");
+                context.progress().accept(volume + " had no files left; deleted its shards");
                 return;
             }
         } else {
             // An earlier run was interrupted near its end.
             if (plain.size() > 1) {
-                throw new StepFailedException(volume + " has " + plain.size() + " plain copies beside its shards; remove the older ones");
+                throw new StepFailedException(volume + " has " + plain.size() + " regular replicas in addition to its shards; remove the older ones");
             }
             calls.markDeletable(plain.getFirst().server());
             check.repeatDeletions(id, volume.collection(), volume.shards().keySet(), plain.getFirst().server());
@@ -66,7 +65,7 @@ public final class VolumeDecoding {
         // Only after that: if the decoding were interrupted before, the remaining shards could be taken for the newer
         // state.
         calls.markWritable(where);
-        context.progress().accept("volume " + id + " is a plain volume on " + where);
+        context.progress().accept("volume " + id + " decoded to a regular volume on " + where);
     }
 
     /** An earlier run may have died after it unmounted the shards. They are mounted again, so that this one continues from there. */
@@ -85,7 +84,7 @@ public final class VolumeDecoding {
     /** @return false if all files were deleted */
     private boolean decodeOnOneServer(EcCalls calls, VolumeShards volume) throws StepFailedException {
         if ((volume.missing() & volume.ratio().dataBits()) != 0) {
-            throw new StepFailedException(volume + " lacks data shards; run ec.rebuild -volumeIds=" + volume.id() + " -apply first");
+            throw new StepFailedException(volume + " is missing data shards; run ec.rebuild -volumeIds=" + volume.id() + " -apply first");
         }
         ServerAddress where = volume.holderOfMost(volume.ratio().dataBits());
         int localShards = volume.on(where);

@@ -32,8 +32,8 @@ public final class VolumeEncoding {
         this.id = id;
         this.ratio = ratio;
         if (!cluster.plain().containsKey(id)) {
-            throw new StepFailedException(cluster.coded().containsKey(id) ? "volume " + id + " is erasure-coded already"
-                    : "there is no volume " + id + "; volume.list shows those that are there");
+            throw new StepFailedException(cluster.coded().containsKey(id) ? "volume " + id + " is already erasure-coded"
+                    : "no volume with id " + id + "; run volume.list to list volumes");
         }
         this.copies = cluster.plain().get(id);
         this.calls = new EcCalls(context, id, new CollectionName(copies.getFirst().volume().getCollection()));
@@ -71,7 +71,7 @@ public final class VolumeEncoding {
             if (!coded) undo();
         }
         removeReplicas();
-        context.progress().accept("the shards of volume " + id + " survive the loss of " + plan.after());
+        context.progress().accept("the shards of volume " + id + " tolerate the loss of " + plan.after());
     }
 
     private List<ServerAddress> addresses() {
@@ -81,7 +81,7 @@ public final class VolumeEncoding {
     private void removeReplicas() throws StepFailedException {
         context.requireLock();
         for (PlainCopy copy : copies) calls.deleteReplica(copy.server());
-        context.progress().accept("volume " + id + " is erasure-coded");
+        context.progress().accept("volume " + id + " is now erasure-coded");
     }
 
     /** Servers of SeaweedFS read volumes of 10 data shards only, and any server may get shards. */
@@ -89,8 +89,7 @@ public final class VolumeEncoding {
         EncodingCalls encodings = new EncodingCalls(context.channels());
         for (EcServer server : cluster.servers()) {
             if (encodings.list(server.address()).isPresent()) continue;
-            throw new StepFailedException(server + " is no server of Kelp and reads only volumes encoded " + ShardRatio.DEFAULT
-                    + "; replace it, or use that ratio for volume " + id);
+            throw new StepFailedException(server + " is not a Kelp server and supports only the " + ShardRatio.DEFAULT + " ratio; replace it, or use that ratio for volume " + id);
         }
     }
 
@@ -104,17 +103,17 @@ public final class VolumeEncoding {
         context.progress().accept(reconciler.reconcile(id, addresses, CopyReconciler.Mode.UNITE).text());
         for (ServerAddress copy : addresses) calls.markReadOnly(copy);
         CopyReconciler.Result now = reconciler.reconcile(id, addresses, CopyReconciler.Mode.COMPARE);
-        if (!now.equal()) throw new StepFailedException(now.text() + "; nothing was encoded. Repeat it when nobody writes there");
+        if (!now.equal()) throw new StepFailedException(now.text() + "; nothing was encoded. Retry when the volume is not being written to");
     }
 
     private void encode(EncodingPlan plan) throws StepFailedException, InterruptedException {
         context.requireLock();
         calls.encode(plan.source(), ratio);
-        context.progress().accept("volume " + id + ": made shards on " + plan.source());
+        context.progress().accept("volume " + id + ": generated shards on " + plan.source());
         int staying = ratio.allBits() & ~plan.moves().stream().mapToInt(move -> 1 << move.shard()).sum();
         if (staying != 0) calls.mountShards(plan.source(), staying);
         new ShardMoves(context, calls).apply(plan.moves());
-        context.await("all shards of volume " + id + " that were mounted",
+        context.await("all mounted shards of volume " + id,
                 now -> now.coded().containsKey(id) && now.coded().get(id).missing() == 0);
     }
 
@@ -128,10 +127,9 @@ public final class VolumeEncoding {
                 .filter(server -> copies.stream().noneMatch(copy -> copy.server().equals(server))).findFirst().orElse(source);
         ScrubEcVolumeResponse found = calls.readAll(reader);
         if (found.getBrokenVolumeIdsCount() > 0 || found.getTotalFiles() != files) {
-            throw new StepFailedException("the shards of volume " + id + " do not give its " + files + " files back: "
-                    + found.getTotalFiles() + " were read, " + String.join("; ", found.getDetailsList()));
+            throw new StepFailedException("shard verification failed for volume " + id + ": read " + found.getTotalFiles() + " of " + files + " files: " + String.join("; ", found.getDetailsList()));
         }
-        context.progress().accept("volume " + id + ": read all " + files + " files back from the shards");
+        context.progress().accept("volume " + id + ": verified all " + files + " files in the shards");
     }
 
     /** Not without the lock: another administrator may have completed the encoding, and the shards may be all that is left. */
@@ -143,8 +141,7 @@ public final class VolumeEncoding {
                 if (!copy.volume().getReadOnly()) calls.markWritable(copy.server());
             }
         } catch (StepFailedException failed) {
-            context.progress().accept("volume " + id + " stays read-only: " + failed.getMessage() + "; repeat the encoding, "
-                    + "or run volume.mark -writable");
+            context.progress().accept("volume " + id + " was left read-only: " + failed.getMessage() + "; rerun the encoding or run volume.mark -writable");
         }
     }
 }

@@ -46,8 +46,7 @@ public record VolumeShards(
 
     /** Why it cannot be read, for people. */
     public String tooFewShards() {
-        return this + " has " + Integer.bitCount(present()) + " shards left, and " + ratio.data() + " are needed. Bring servers that had"
-                + " some back";
+        return this + " has only " + Integer.bitCount(present()) + " of the " + ratio.data() + " shards needed for recovery; bring the servers that held its shards back online";
     }
 
     /** Bit mask of the shards on one server. */

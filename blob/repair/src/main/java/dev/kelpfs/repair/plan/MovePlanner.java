@@ -80,14 +80,12 @@ public final class MovePlanner {
         // Copies that contradict each other may have different files. A read-only copy may be left from a move that was interrupted.
         boolean areComplete = volume.contradiction().isEmpty() && others.stream().noneMatch(VolumeReplica::readOnly);
         if (areComplete && others.size() == volume.placement().copies() && PlacementFit.fits(volume.placement(), copy.others())) {
-            return new VolumeStep.Trim(volume, copy.replica, others, "leaves " + leaving + " and has enough other copies");
+            return new VolumeStep.Trim(volume, copy.replica, others, "is being evacuated from " + leaving + " and has enough other replicas");
         }
         DiskLoads disks = loads(copy.replica.diskType());
         return target(copy, server -> targets.test(server) && disks.hasRoom(server))
-                .map(target -> move(copy, target, "leaves " + leaving))
-                .orElseGet(() -> new VolumeStep.Stuck(volume, "cannot leave " + leaving
-                        + ": no other server with free slots matches its replication; volume.deleteEmpty frees slots, or raise"
-                        + " -max, or start a server"));
+                .map(target -> move(copy, target, "is being evacuated from " + leaving))
+                .orElseGet(() -> new VolumeStep.Stuck(volume, "cannot be evacuated from " + leaving + ": no other server with free slots satisfies its replication;" + " free slots with volume.deleteEmpty, raise -max, or add a server"));
     }
 
     /** Always takes from the fullest server that still has something to give. */
@@ -128,7 +126,7 @@ public final class MovePlanner {
             Optional<StorageServer> target = target(copy, _ -> true).filter(server -> disks.share(server, 1) <= least);
             if (target.isEmpty()) continue;
             return Optional.of(new VolumeStep.Move(
-                    copy.volume, copy.replica, target.get(), "is on a server that is fuller than others"));
+                    copy.volume, copy.replica, target.get(), "is on a server with higher usage than others"));
         }
         return Optional.empty();
     }

@@ -41,12 +41,11 @@ public final class PlacementFit {
                 Collectors.groupingBy(StorageServer::rack, Collectors.counting())));
         String needs = "replication " + placement + " needs ";
         if (racks.size() <= placement.otherDataCenters()) {
-            return Optional.of(needs + (placement.otherDataCenters() + 1) + " data centers, and there are " + racks.size());
+            return Optional.of(needs + (placement.otherDataCenters() + 1) + " data centers, but the cluster has " + racks.size());
         }
         boolean isPossible = racks.values().stream().anyMatch(center -> center.size() > placement.otherRacks()
                 && center.values().stream().anyMatch(count -> count > placement.otherServers()));
-        return isPossible ? Optional.empty() : Optional.of(needs + (placement.otherRacks() + 1) + " racks in one data center, and "
-                + (placement.otherServers() + 1) + " servers in one of these racks");
+        return isPossible ? Optional.empty() : Optional.of(needs + (placement.otherRacks() + 1) + " racks in one data center, with " + (placement.otherServers() + 1) + " servers in one of those racks");
     }
 
     private static boolean fits(ReplicaPlacement placement, ServerPlace one, ServerPlace other) {

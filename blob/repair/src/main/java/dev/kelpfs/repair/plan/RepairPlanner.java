@@ -56,7 +56,7 @@ public final class RepairPlanner {
 
     private Optional<VolumeStep> next(ReplicatedVolume volume) {
         if (!volume.contradiction().isEmpty()) {
-            return Optional.of(new VolumeStep.Stuck(volume, "has copies that contradict each other: " + volume.contradiction()));
+            return Optional.of(new VolumeStep.Stuck(volume, "has conflicting replicas: " + volume.contradiction()));
         }
         int copies = volume.placement().copies();
         // Most volumes are right, so this must be quick.
@@ -65,8 +65,7 @@ public final class RepairPlanner {
         if (kept.size() < copies) return Optional.of(add(volume, kept));
         if (kept.size() == volume.replicas().size()) return Optional.empty();
         VolumeReplica surplus = volume.replicas().stream().filter(replica -> !kept.contains(replica)).findFirst().orElseThrow();
-        return Optional.of(new VolumeStep.Trim(volume, surplus, kept, "has " + volume.replicas().size() + " copies, on "
-                + servers(volume.replicas())));
+        return Optional.of(new VolumeStep.Trim(volume, surplus, kept, "has " + volume.replicas().size() + " replicas (on " + servers(volume.replicas()) + ")"));
     }
 
     /**
@@ -100,12 +99,12 @@ public final class RepairPlanner {
     private VolumeStep add(ReplicatedVolume volume, List<VolumeReplica> kept) {
         int copies = volume.placement().copies();
         String reason = kept.size() == volume.replicas().size()
-                ? "has " + kept.size() + " of " + copies + " copies, on " + servers(kept)
-                : "has copies on " + servers(volume.replicas()) + ", of which " + kept.size() + " of " + copies + " lie as it wants";
+                ? "has " + kept.size() + " of " + copies + " replicas (on " + servers(kept) + ")"
+                : "has replicas on " + servers(volume.replicas()) + ", but only " + kept.size() + " of " + copies + " are correctly placed";
         Optional<VolumeReplica> source = volume.replicas().stream()
                 .filter(replica -> !replica.tiered())
                 .max(Comparator.comparingLong(VolumeReplica::modifiedEpochSeconds).thenComparingLong(VolumeReplica::liveFiles));
-        if (source.isEmpty()) return new VolumeStep.Stuck(volume, reason + "; its data lie in a remote tier, which is not copied");
+        if (source.isEmpty()) return new VolumeStep.Stuck(volume, reason + "; its data is in a remote tier and cannot be copied");
         DiskType type = source.get().diskType();
         Set<String> hosts = kept.stream().map(replica -> replica.server().host()).collect(Collectors.toCollection(HashSet::new));
         TargetServers servers = targets.computeIfAbsent(type, this::byRoom);
@@ -128,10 +127,8 @@ public final class RepairPlanner {
     }
 
     private static String noTargetReason(List<StorageServer> fitting, DiskType type) {
-        if (fitting.isEmpty()) return "no other server lies where another copy may go; start one, or change the replication";
-        return "no room on " + fitting.stream().limit(MAX_NAMED).map(StorageServer::id).collect(Collectors.joining(", "))
-                + (fitting.size() > MAX_NAMED ? " and others" : "") + " for a volume on "
-                + type.readable() + "; free slots by volume.deleteEmpty, raise -max there (-volume.max of weed server), or start a server";
+        if (fitting.isEmpty()) return "no other server satisfies the placement; add one or change the replication";
+        return "no free " + type.readable() + " slots on " + fitting.stream().limit(MAX_NAMED).map(StorageServer::id).collect(Collectors.joining(", ")) + (fitting.size() > MAX_NAMED ? " and others" : "") + "; free slots with volume.deleteEmpty, raise -max on those servers (-volume.max for weed server)," + " or add a server";
     }
 
     private long free(StorageServer server, DiskType type) {

@@ -40,7 +40,7 @@ public sealed interface VolumeStep {
 
         @Override
         public String describe() {
-            return name(volume) + " " + reason + "; remove the copy on " + surplus.server();
+            return name(volume) + " " + reason + "; remove the replica on " + surplus.server();
         }
     }
 

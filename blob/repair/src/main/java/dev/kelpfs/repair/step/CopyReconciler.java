@@ -65,19 +65,16 @@ public final class CopyReconciler {
         for (int round = 0;; round++) {
             List<VolumeDigest> found = digests.ofCopies(volume, copies);
             if (VolumeDigest.areEqual(found)) {
-                return new Result(true, "volume " + volume + ": " + (done.isEmpty() ? "" : String.join(", ", done) + "; ") + "all "
-                        + found.size() + " copies are equal: " + found.getFirst());
+                return new Result(true, "volume " + volume + ": " + (done.isEmpty() ? "" : String.join(", ", done) + "; ") + "all " + found.size() + " replicas are in sync: " + found.getFirst());
             }
             boolean sameLengths = found.stream().map(VolumeDigest::hash).distinct().count() == 1;
             List<String> now = sameLengths ? overwritten(volume, copies, mode) : pairs(volume, copies, mode);
             done.addAll(now);
             if (sameLengths && now.isEmpty() && haveEqualData(volume, copies)) {
-                return new Result(true, "volume " + volume + ": all " + found.size() + " copies have the same data; some of their checksums"
-                        + " are stored in an older form");
+                return new Result(true, "volume " + volume + ": all " + found.size() + " replicas have identical data; some checksums are stored in a legacy format");
             }
             if (mode == Mode.COMPARE || now.isEmpty() || round == MAX_ROUNDS) {
-                return new Result(false, "volume " + volume + ": its copies differ"
-                        + (done.isEmpty() ? ", by changes that are under way" : ": " + String.join(", ", done)));
+                return new Result(false, "volume " + volume + ": replicas differ" + (done.isEmpty() ? " because of in-flight writes" : ": " + String.join(", ", done)));
             }
         }
     }
@@ -145,7 +142,7 @@ public final class CopyReconciler {
                 if (mode != Mode.COMPARE) {
                     for (Row row : newer) changes.storeInSecond(row);
                 }
-                done.add(second + (mode == Mode.COMPARE ? " lacks " : " got ") + newer.size() + " overwrites of " + first);
+                done.add(second + (mode == Mode.COMPARE ? " is missing " : " received ") + newer.size() + " overwrites from " + first);
             }
         }
         return done;
@@ -160,7 +157,7 @@ public final class CopyReconciler {
 
     private int revision(VolumeId volume, ServerAddress server) throws StepFailedException {
         VolumeSyncStatusRequest request = VolumeSyncStatusRequest.newBuilder().setVolumeId(volume.bits()).build();
-        return servers.ask("tell the status of volume " + volume, server, VolumeServers.SHORT, stub -> stub.volumeSyncStatus(request))
+        return servers.ask("report the status of volume " + volume, server, VolumeServers.SHORT, stub -> stub.volumeSyncStatus(request))
                 .getCompactRevision();
     }
 
@@ -205,14 +202,13 @@ public final class CopyReconciler {
                 }
             }
         }
-        String verb = apply ? " got " : " lacks ";
-        if (!missing.isEmpty()) done.add(second + verb + missing.size() + " files of " + first);
-        if (!removed.isEmpty()) done.add(first + verb + removed.size() + " deletions of " + second);
-        if (!differences.deleted().isEmpty()) done.add(second + verb + differences.deleted().size() + " deletions of " + first);
-        if (!differences.changed().isEmpty()) done.add(differences.changed().size() + " files were changed on " + first + " or " + second);
+        String verb = apply ? " received " : " is missing ";
+        if (!missing.isEmpty()) done.add(second + verb + missing.size() + " files from " + first);
+        if (!removed.isEmpty()) done.add(first + verb + removed.size() + " deletions from " + second);
+        if (!differences.deleted().isEmpty()) done.add(second + verb + differences.deleted().size() + " deletions from " + first);
+        if (!differences.changed().isEmpty()) done.add(differences.changed().size() + " files differ between " + first + " and " + second);
         if (differences.unclear() > 0) {
-            done.add(differences.unclear() + " files of " + first + " are kept, which " + second
-                    + " lost or has deleted before its last vacuum");
+            done.add("kept " + differences.unclear() + " files on " + first + " that " + second + " either lost or deleted before its last vacuum");
         }
     }
 }

@@ -66,8 +66,7 @@ record DataComparison(VolumeServers servers, VolumeDigests digests, VolumeId vol
             }
             return files;
         } catch (StatusRuntimeException failed) {
-            throw new StepFailedException(server + " did not tell the checksums of volume " + volume + ": "
-                    + GrpcStatusText.of(failed.getStatus()), failed);
+            throw new StepFailedException(server + " failed to return the checksums of volume " + volume + ": " + GrpcStatusText.of(failed.getStatus()), failed);
         }
     }
 }

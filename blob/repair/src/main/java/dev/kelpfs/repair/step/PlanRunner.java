@@ -99,7 +99,7 @@ public final class PlanRunner {
                 throw stop;
             } catch (ExecutionException bug) {
                 threads.shutdownNow();
-                throw new IllegalStateException("a step failed with an unexpected error", bug.getCause());
+                throw new IllegalStateException("unexpected error in repair step", bug.getCause());
             }
             return outcomes;
         }
@@ -129,9 +129,9 @@ public final class PlanRunner {
         Outcome outcome;
         String failure = silent.get(servers(step));
         if (!mayGoOn.getAsBoolean()) {
-            outcome = new Outcome(step, false, "not started: the lock is lost, or another master is the leader");
+            outcome = new Outcome(step, false, "not started: admin lock or leadership lost");
         } else if (failure != null) {
-            outcome = new Outcome(step, false, "volume " + step.volume().id() + " is left alone, as before it " + failure);
+            outcome = new Outcome(step, false, "skipped volume " + step.volume().id() + " after an earlier failure: " + failure);
         } else {
             Cancellation cancellation = new Cancellation();
             observer.begun(step, cancellation);

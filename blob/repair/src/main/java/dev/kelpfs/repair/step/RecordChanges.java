@@ -54,7 +54,7 @@ record RecordChanges(
         for (DeleteResult result : servers.ask("delete file " + name(row), server, VolumeServers.FILE, stub -> stub.batchDelete(request))
                 .getResultsList()) {
             if (result.getError().isEmpty()) continue;
-            throw new StepFailedException(server + " did not delete " + name(row) + ": " + result.getError());
+            throw new StepFailedException(server + " failed to delete " + name(row) + ": " + result.getError());
         }
     }
 
@@ -72,7 +72,7 @@ record RecordChanges(
         } catch (StatusRuntimeException failed) {
             if (failed.getStatus().getCode() == Status.Code.UNIMPLEMENTED) return false;
             throw new StepFailedException(
-                    server + " did not " + what + " file " + name(row) + ": " + GrpcStatusText.of(failed.getStatus()), failed);
+                    server + " failed to " + what + " file " + name(row) + ": " + GrpcStatusText.of(failed.getStatus()), failed);
         }
     }
 

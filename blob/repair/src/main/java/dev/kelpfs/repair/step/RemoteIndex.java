@@ -42,7 +42,7 @@ final class RemoteIndex implements AutoCloseable {
     static RemoteIndex fetch(VolumeServers servers, VolumeId volume, ServerAddress server, RandomGenerator random)
             throws StepFailedException {
         ReadVolumeFileStatusRequest question = ReadVolumeFileStatusRequest.newBuilder().setVolumeId(volume.bits()).build();
-        ReadVolumeFileStatusResponse status = servers.ask("tell about the files of volume " + volume, server, VolumeServers.SHORT,
+        ReadVolumeFileStatusResponse status = servers.ask("report the file status of volume " + volume, server, VolumeServers.SHORT,
                 stub -> stub.readVolumeFileStatus(question));
         CopyFileRequest request = CopyFileRequest.newBuilder()
                 .setVolumeId(volume.bits()).setExt(".idx").setCollection(status.getCollection())
@@ -53,8 +53,7 @@ final class RemoteIndex implements AutoCloseable {
             long bytes = servers.ask("send the index of volume " + volume, server, VolumeServers.LONG,
                     stub -> read(stub.copyFile(request), index));
             if (bytes != status.getIdxFileSize()) {
-                throw new StepFailedException(server + " has sent " + bytes + " of " + status.getIdxFileSize() + " bytes of the index of "
-                        + "volume " + volume);
+                throw new StepFailedException(server + " sent only " + bytes + " of " + status.getIdxFileSize() + " index bytes for volume " + volume);
             }
             complete = true;
             return new RemoteIndex(server, status, index);
@@ -72,7 +71,7 @@ final class RemoteIndex implements AutoCloseable {
         NeedleIndex index = new NeedleIndex(random.nextLong());
         boolean complete = false;
         try {
-            servers.ask("send the index of the shards of volume " + volume.id(), holder, VolumeServers.LONG,
+            servers.ask("send the shard index of volume " + volume.id(), holder, VolumeServers.LONG,
                     stub -> read(stub.copyFile(shardFile(volume, ".ecx")), index));
             for (long key : deletedInShards(servers, volume, holder)) {
                 long entry = index.find(key);
@@ -88,7 +87,7 @@ final class RemoteIndex implements AutoCloseable {
     /** Keys of the files that were deleted from an erasure-coded volume since it was coded, as one of its servers knows them. */
     static List<Long> deletedInShards(VolumeServers servers, VolumeName volume, ServerAddress holder) throws StepFailedException {
         List<Long> keys = new ArrayList<>();
-        servers.ask("send the deletions in the shards of volume " + volume.id(), holder, VolumeServers.LONG, stub -> {
+        servers.ask("send the deletion journal of volume " + volume.id(), holder, VolumeServers.LONG, stub -> {
             ByteString rest = ByteString.EMPTY;
             for (Iterator<CopyFileResponse> pieces = stub.copyFile(shardFile(volume, ".ecj")); pieces.hasNext(); ) {
                 ByteString known = rest.concat(pieces.next().getFileContent());

@@ -64,7 +64,7 @@ public final class ReplicaFiles {
     long storedNanos(VolumeId volume, long keyBits, long entry, ServerAddress server) throws StepFailedException {
         ReadNeedleMetaRequest request = ReadNeedleMetaRequest.newBuilder().setVolumeId(volume.bits()).setNeedleId(keyBits)
                 .setOffset(IndexEntry.offset(entry)).setSize(IndexEntry.bodyBytes(entry)).build();
-        return servers.ask("tell the time of file " + volume + "," + new NeedleKey(keyBits), server, VolumeServers.FILE,
+        return servers.ask("report the timestamp of file " + volume + "," + new NeedleKey(keyBits), server, VolumeServers.FILE,
                 stub -> stub.readNeedleMeta(request)).getAppendAtNs();
     }
 
@@ -83,11 +83,11 @@ public final class ReplicaFiles {
             BatchDeleteRequest.Builder request = BatchDeleteRequest.newBuilder().setSkipCookieCheck(true);
             keys.subList(from, Math.min(keys.size(), from + MAX_KEYS_PER_DELETE))
                     .forEach(key -> request.addFileIds(volume + "," + key + "00000000"));
-            List<DeleteResult> results = servers.ask("delete files of volume " + volume, server, VolumeServers.LONG,
+            List<DeleteResult> results = servers.ask("delete files from volume " + volume, server, VolumeServers.LONG,
                     stub -> stub.batchDelete(request.build())).getResultsList();
             for (DeleteResult result : results) {
                 if (result.getError().isEmpty()) continue;
-                throw new StepFailedException(server + " did not delete " + result.getFileId() + ": " + result.getError());
+                throw new StepFailedException(server + " failed to delete " + result.getFileId() + ": " + result.getError());
             }
         }
     }

@@ -61,8 +61,7 @@ public final class ShardedVolumeCheck {
         ScrubEcVolumeResponse found = servers.ask("read all files in the shards of volume " + volume.id(), reader, VolumeServers.LONG,
                 stub -> stub.scrubEcVolume(request));
         if (found.getBrokenVolumeIdsCount() == 0) return;
-        throw new StepFailedException("the shards of volume " + volume.id() + " do not give all files back: "
-                + String.join("; ", found.getDetailsList()) + "; ec.rebuild restores lost shards");
+        throw new StepFailedException("shard verification failed for volume " + volume.id() + ": " + String.join("; ", found.getDetailsList()) + "; run ec.rebuild to restore lost shards");
     }
 
     private void deleteFromShards(VolumeName volume, ServerAddress copy, Collection<ServerAddress> holders) throws StepFailedException {
@@ -96,8 +95,7 @@ public final class ShardedVolumeCheck {
         try (RemoteIndex copy = RemoteIndex.fetch(servers, volume.id(), plain, random)) {
             for (long key : RemoteIndex.deletedInShards(servers, volume, holder)) {
                 if (!IndexEntry.isLive(copy.entries().find(key))) continue;
-                throw new StepFailedException("key " + new NeedleKey(key) + " was deleted from the shards of volume " + id + ", and the"
-                        + " copy on " + plain + " still has it: it is older");
+                throw new StepFailedException("the replica on " + plain + " is stale: it still has key " + new NeedleKey(key) + ", which was deleted from the shards of volume " + id);
             }
         }
     }
@@ -110,12 +108,12 @@ public final class ShardedVolumeCheck {
         if (keys.isEmpty()) return;
         BatchDeleteRequest.Builder request = BatchDeleteRequest.newBuilder().setSkipCookieCheck(true);
         for (long key : keys) request.addFileIds(new FileId(id, new NeedleKey(key), new Cookie(0)).toString());
-        BatchDeleteResponse answer = servers.ask("delete files of volume " + id, plain, VolumeServers.LONG,
+        BatchDeleteResponse answer = servers.ask("delete files from volume " + id, plain, VolumeServers.LONG,
                 stub -> stub.batchDelete(request.build()));
         for (DeleteResult result : answer.getResultsList()) {
             // 304 and 404: it is deleted already.
             if (result.getStatus() < 300 || result.getStatus() == 304 || result.getStatus() == 404) continue;
-            throw new StepFailedException(plain + " did not delete " + result.getFileId() + ": " + result.getError());
+            throw new StepFailedException(plain + " failed to delete " + result.getFileId() + ": " + result.getError());
         }
     }
 
@@ -126,9 +124,7 @@ public final class ShardedVolumeCheck {
                     ? IndexDifference.between(copy.entries(), shards) : IndexDifference.between(shards, copy.entries());
             long missing = difference.onlyInFirst() + difference.otherLength();
             if (missing == 0) return;
-            throw new StepFailedException("volume " + volume.id() + " is both on " + plain + " and in shards, and " + missing + " files"
-                    + " are " + (plainGoes ? "only on that server" : "only in the shards") + ", as key " + difference.example()
-                    + "; nothing is removed. Copy the files to another volume, then remove what is not wanted");
+            throw new StepFailedException("volume " + volume.id() + " exists both on " + plain + " and as shards, and " + missing + " files are " + (plainGoes ? "only on that server" : "only in the shards") + " (for example key " + difference.example() + "); nothing was removed. Copy these files to another volume, then remove the unwanted replica" + " or shards");
         }
     }
 }

@@ -77,7 +77,7 @@ public final class StepRunner {
         ServerAddress source = step.source().server().address();
         ServerAddress target = step.target().address();
         VolumeDigest digest = copy(step.volume().id(), step.source(), target, progress, cancellation);
-        return "volume " + step.volume().id() + " is on " + source + " and " + target + ", equal: " + digest;
+        return "volume " + step.volume().id() + " is in sync on " + source + " and " + target + ": " + digest;
     }
 
     /**
@@ -90,12 +90,12 @@ public final class StepRunner {
         ServerAddress source = step.source().server().address();
         ServerAddress target = step.target().address();
         VolumeStatusRequest question = VolumeStatusRequest.newBuilder().setVolumeId(volume.bits()).build();
-        boolean writable = !servers.ask("tell the status of volume " + volume, source, VolumeServers.SHORT,
+        boolean writable = !servers.ask("report the status of volume " + volume, source, VolumeServers.SHORT,
                 stub -> stub.volumeStatus(question)).getIsReadOnly();
-        if (isOn(volume, target)) throw new StepFailedException("volume " + volume + " is on " + target + " by now; plan again");
+        if (isOn(volume, target)) throw new StepFailedException("volume " + volume + " already exists on " + target + "; the plan is stale and must be recomputed");
         VolumeMarkReadonlyRequest freeze = VolumeMarkReadonlyRequest.newBuilder().setVolumeId(volume.bits()).build();
         if (writable) {
-            servers.ask("take no writes to volume " + volume, source, VolumeServers.SHORT, stub -> stub.volumeMarkReadonly(freeze));
+            servers.ask("mark volume " + volume + " read-only", source, VolumeServers.SHORT, stub -> stub.volumeMarkReadonly(freeze));
         }
         VolumeDigest digest;
         try {
@@ -106,7 +106,7 @@ public final class StepRunner {
         }
         requireLock(mayGoOn, volume, source);
         delete(volume, source);
-        return "volume " + volume + " is on " + target + " and no more on " + source + ": " + digest;
+        return "moved volume " + volume + " from " + source + " to " + target + ": " + digest;
     }
 
     /** Undoes a move: makes the source writable again and deletes the copy on the target. */
@@ -117,7 +117,7 @@ public final class StepRunner {
             if (isOn(volume, target)) delete(volume, target);
             VolumeMarkWritableRequest thaw = VolumeMarkWritableRequest.newBuilder().setVolumeId(volume.bits()).build();
             if (!writable) return;
-            servers.ask("take writes to volume " + volume, source, VolumeServers.SHORT, stub -> stub.volumeMarkWritable(thaw));
+            servers.ask("mark volume " + volume + " writable", source, VolumeServers.SHORT, stub -> stub.volumeMarkWritable(thaw));
         } catch (StepFailedException left) {
             cause.addSuppressed(left);
         }
@@ -126,7 +126,7 @@ public final class StepRunner {
     private VolumeDigest copy(VolumeId volume, VolumeReplica from, ServerAddress target, LongConsumer progress, Cancellation cancellation)
             throws StepFailedException {
         ServerAddress source = from.server().address();
-        if (isOn(volume, target)) throw new StepFailedException("volume " + volume + " is on " + target + " by now; plan again");
+        if (isOn(volume, target)) throw new StepFailedException("volume " + volume + " already exists on " + target + "; the plan is stale and must be recomputed");
         VolumeCopyRequest request = VolumeCopyRequest.newBuilder()
                 .setVolumeId(volume.bits())
                 .setSourceDataNode(source.withBothPorts())
@@ -171,16 +171,15 @@ public final class StepRunner {
             VolumeDigest here = digests.of(volume, target);
             if (complete && VolumeDigest.areEqual(List.of(there, here))) return here;
             if (comparison == COMPARISONS) {
-                throw new StepFailedException("volume " + volume + " was copied, and its copies differ: " + source + " has " + there + ", "
-                        + target + " has " + here + "; volume.check.disk makes them equal");
+                throw new StepFailedException("volume " + volume + " was copied but its replicas differ: " + source + " has " + there + ", " + target + " has " + here + "; run volume.check.disk to reconcile them");
             }
-            servers.ask("follow volume " + volume + " on " + source, target, VolumeServers.LONG, stub -> stub.volumeTailReceiver(request));
+            servers.ask("tail volume " + volume + " on " + source, target, VolumeServers.LONG, stub -> stub.volumeTailReceiver(request));
         }
     }
 
     private long datBytes(VolumeId volume, ServerAddress server) throws StepFailedException {
         VolumeSyncStatusRequest request = VolumeSyncStatusRequest.newBuilder().setVolumeId(volume.bits()).build();
-        return servers.ask("tell the status of volume " + volume, server, VolumeServers.SHORT, stub -> stub.volumeSyncStatus(request))
+        return servers.ask("report the status of volume " + volume, server, VolumeServers.SHORT, stub -> stub.volumeSyncStatus(request))
                 .getTailOffset();
     }
 
@@ -196,12 +195,12 @@ public final class StepRunner {
         }
         requireLock(mayGoOn, volume, surplus);
         delete(volume, surplus);
-        return "volume " + volume + " is gone from " + surplus + "; " + step.kept().size() + " copies are left";
+        return "removed volume " + volume + " from " + surplus + "; " + step.kept().size() + " replicas remain";
     }
 
     private static void requireLock(BooleanSupplier mayGoOn, VolumeId volume, ServerAddress server) throws StepFailedException {
         if (mayGoOn.getAsBoolean()) return;
-        throw new StepFailedException("the lock is lost; volume " + volume + " was not deleted on " + server + ". Repeat the command");
+        throw new StepFailedException("admin lock lost; volume " + volume + " was not deleted from " + server + ". Run the command again");
     }
 
     private void delete(VolumeId volume, ServerAddress server) throws StepFailedException {
@@ -213,10 +212,7 @@ public final class StepRunner {
     private void compare(VolumeId volume, ServerAddress surplus, ServerAddress kept) throws StepFailedException {
         CopyReconciler.Lacking lacking = reconciler.lacking(volume, surplus, kept);
         if (lacking.count() == 0) return;
-        throw new StepFailedException("volume " + volume + " on " + surplus + " is not removed: " + lacking.count()
-                + " of its files are not on " + kept
-                + (lacking.files().isEmpty() ? "" : ", as key " + new NeedleKey(lacking.files().getFirst().keyBits()))
-                + "; volume.check.disk makes the copies equal");
+        throw new StepFailedException("not removing volume " + volume + " from " + surplus + ": " + lacking.count() + " of its files are missing on " + kept + (lacking.files().isEmpty() ? "" : " (for example key " + new NeedleKey(lacking.files().getFirst().keyBits()) + ")") + "; run volume.check.disk to reconcile the replicas");
     }
 
     private boolean isOn(VolumeId volume, ServerAddress server) throws StepFailedException {

@@ -96,8 +96,7 @@ public final class VolumeDigests {
             return Optional.of(found.getFirst());
         } catch (StatusRuntimeException failed) {
             if (failed.getStatus().getCode() == Status.Code.UNIMPLEMENTED) return Optional.empty();
-            throw new StepFailedException(server + " did not tell the digest of volume " + volume + ": "
-                    + GrpcStatusText.of(failed.getStatus()), failed);
+            throw new StepFailedException(server + " failed to return the digest of volume " + volume + ": " + GrpcStatusText.of(failed.getStatus()), failed);
         }
     }
 

@@ -35,7 +35,7 @@ public record VolumeServers(RpcChannels channels) {
             return call.apply(VolumeServerGrpc.newBlockingStub(channels.to(server))
                     .withDeadlineAfter(longest.toMillis(), TimeUnit.MILLISECONDS));
         } catch (StatusRuntimeException failed) {
-            throw new StepFailedException(server + " did not " + what + ": " + GrpcStatusText.of(failed.getStatus()), failed);
+            throw new StepFailedException(server + " failed to " + what + ": " + GrpcStatusText.of(failed.getStatus()), failed);
         }
     }
 

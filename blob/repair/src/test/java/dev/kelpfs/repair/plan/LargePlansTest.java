@@ -76,7 +76,7 @@ class LargePlansTest {
             added.merge(target.id(), 1, Integer::sum);
         }
         int most = added.values().stream().mapToInt(Integer::intValue).max().orElseThrow();
-        assertThat(most).as("all servers take a part").isLessThan(plan.size() / left.size() * 2 + 2);
+        assertThat(most).as("the work is spread across all servers").isLessThan(plan.size() / left.size() * 2 + 2);
     }
 
     @Test

@@ -84,7 +84,7 @@ class MovePlannerTest {
         List<VolumeStep> plan = MovePlanner.evacuate(cluster, leaving, _ -> true);
 
         assertThat(plan.getFirst()).isInstanceOf(VolumeStep.Move.class);
-        assertThat(plan.getLast().describe()).contains("volume 2", "cannot leave a", "volume.deleteEmpty frees slots");
+        assertThat(plan.getLast().describe()).contains("volume 2", "cannot be evacuated from a", "free slots with volume.deleteEmpty");
     }
 
     @Test

@@ -47,9 +47,9 @@ class PlacementFitTest {
 
     @Test
     void aClusterThatCannotHaveAllCopiesIsTold() {
-        assertThat(shortfall("001", "1.1.a", "1.2.b")).contains("replication 001 needs 1 racks", "2 servers in one of these racks");
+        assertThat(shortfall("001", "1.1.a", "1.2.b")).contains("replication 001 needs 1 racks", "2 servers in one of those racks");
         assertThat(shortfall("001", "1.1.a", "1.1.b")).isEmpty();
-        assertThat(shortfall("100", "1.1.a", "1.2.b")).contains("needs 2 data centers, and there are 1");
+        assertThat(shortfall("100", "1.1.a", "1.2.b")).contains("needs 2 data centers, but the cluster has 1");
         assertThat(shortfall("010", "1.1.a", "2.2.b")).contains("needs 2 racks in one data center");
         assertThat(shortfall("110", "1.1.a", "1.2.b", "2.1.c")).isEmpty();
         assertThat(shortfall("000")).isNotEmpty();

@@ -35,7 +35,7 @@ class RepairPlannerTest {
             assertThat(add.source().server()).isEqualTo(a);
             assertThat(add.target()).isEqualTo(c);
             assertThat(add.describe())
-                    .isEqualTo("volume 3 (replication 001) has 1 of 2 copies, on a; copy it from a to c");
+                    .isEqualTo("volume 3 (replication 001) has 1 of 2 replicas (on a); copy it from a to c");
         });
     }
 
@@ -53,7 +53,7 @@ class RepairPlannerTest {
 
         assertThat(plan.getFirst()).isInstanceOf(VolumeStep.Add.class);
         assertThat(plan.getLast()).isInstanceOf(VolumeStep.Stuck.class);
-        assertThat(plan.getLast().describe()).contains("no room on s").contains("-max");
+        assertThat(plan.getLast().describe()).contains("no free hdd slots on s").contains("-max");
     }
 
     @Test
@@ -95,7 +95,7 @@ class RepairPlannerTest {
     @Test
     void failedPlacementsReportWhatIsMissing() {
         assertThat(plan(List.of(a, b), volume(3, "010", copy(a, 3, 7))).getFirst().describe())
-                .contains("has 1 of 2 copies").contains("no other server lies where another copy may go");
+                .contains("has 1 of 2 replicas").contains("no other server satisfies the placement");
     }
 
     private static List<VolumeStep> plan(List<StorageServer> servers, ReplicatedVolume... volumes) {

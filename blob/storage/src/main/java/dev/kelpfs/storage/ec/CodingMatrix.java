@@ -69,7 +69,7 @@ final class CodingMatrix {
         for (int column = 0; column < size; column++) {
             int pivot = column;
             while (pivot < size && left[pivot][column] == 0) pivot++;
-            if (pivot == size) throw new ArithmeticException("the matrix has no inverse");
+            if (pivot == size) throw new ArithmeticException("matrix is singular");
             swap(left, pivot, column);
             swap(right, pivot, column);
             int factor = GaloisField.invert(left[column][column]);

@@ -21,7 +21,7 @@ final class DiskTask {
             try {
                 diskThreads.execute(task);
             } catch (RejectedExecutionException full) {
-                throw new IOException("too many requests wait for this disk; try again in a moment", full);
+                throw new IOException("disk queue is full; retry shortly", full);
             }
         } else {
             task.run();
@@ -36,7 +36,7 @@ final class DiskTask {
                     interrupted = true;
                 } catch (ExecutionException failed) {
                     if (failed.getCause() instanceof IOException io) throw io;
-                    throw new IllegalStateException("a read failed with an unexpected error", failed.getCause());
+                    throw new IllegalStateException("unexpected error during read", failed.getCause());
                 }
             }
         } finally {

@@ -82,7 +82,7 @@ final class EcDecoder {
         try (DiskFile file = disk.open(dat, Open.CREATE_NEW)) {
             file.reserve(bytes);
             for (long at = 0; at < bytes; at += window.limit()) {
-                if (cancelled.getAsBoolean()) throw new IOException("the decoding of " + volume + " was cancelled");
+                if (cancelled.getAsBoolean()) throw new IOException("decoding of " + volume + " was cancelled");
                 window.clear().limit((int) Math.min(WINDOW_BYTES, bytes - at));
                 for (StripeLayout.Range range : volume.layout().ranges(at, window.remaining())) {
                     ByteBuffer part = window.slice(window.position(), (int) range.bytes());
@@ -118,15 +118,15 @@ final class EcDecoder {
 
     private void deleteAgain(VolumeFiles files) throws IOException {
         Volume plain = VolumeOpener.open(target.context(), files)
-                .orElseThrow(() -> new IOException(files.dat() + " vanished while the volume was decoded"));
+                .orElseThrow(() -> new IOException(files.dat() + " disappeared during decoding"));
         try {
             if (!plain.readOnly().isWritable()) {
-                throw new IOException("the decoded " + plain + " is damaged: " + plain.readOnly().writeRefusal().orElse(""));
+                throw new IOException("decoded " + plain + " is corrupt: " + plain.readOnly().writeRefusal().orElse(""));
             }
             for (long key : volume.deletedKeys()) {
                 DeleteResult result = plain.delete(new NeedleKey(key), Optional.empty(), Durability.PROCESS_DEATH);
                 if (!(result instanceof DeleteResult.Deleted || result instanceof DeleteResult.NotFound)) {
-                    throw new IOException("key " + Long.toHexString(key) + " cannot be deleted from the decoded " + plain + ": " + result);
+                    throw new IOException("failed to delete key " + Long.toHexString(key) + " from decoded " + plain + ": " + result);
                 }
             }
         } finally {

@@ -56,7 +56,7 @@ final class EcEncoder {
      */
     void encode(Volume volume, EcFiles files, Map<Integer, EcFiles> shards, long encodeEpochNanos, RandomGenerator random)
             throws IOException {
-        if (volume.readOnly().isWritable()) throw new IOException(volume + " takes writes; mark it read-only first");
+        if (volume.readOnly().isWritable()) throw new IOException(volume + " is writable; mark it read-only first");
         try (PinnedFiles source = volume.filesInUse().orElseThrow(() -> new IOException(volume + " was unmounted"))) {
             long datBytes = source.dat().size();
             writeIndex(source, files);
@@ -101,7 +101,7 @@ final class EcEncoder {
             byte[][] parity = new byte[ratio.parity()][WINDOW_BYTES];
             ReedSolomon code = ReedSolomon.of(ratio);
             for (long at = 0; at < layout.shardBytes(); ) {
-                if (cancelled.getAsBoolean()) throw new IOException("the encoding was cancelled");
+                if (cancelled.getAsBoolean()) throw new IOException("encoding was cancelled");
                 int bytes = (int) Math.min(WINDOW_BYTES, layout.bytesToBlockEnd(at));
                 for (int shard = 0; shard < data.length; shard++) fill(dat, layout.datOffset(shard, at), data[shard], bytes);
                 code.encode(data, parity, bytes);

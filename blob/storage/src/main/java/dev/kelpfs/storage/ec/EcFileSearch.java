@@ -84,7 +84,7 @@ final class EcFileSearch {
                 if (bytes == 0 && empty == null) empty = path;
             }
         }
-        if (empty == null) throw new NoSuchFileException(name + ".ecx, the index of its shards, is in no data directory");
+        if (empty == null) throw new NoSuchFileException("shard index " + name + ".ecx is missing from all data directories");
         return empty;
     }
 

@@ -38,7 +38,7 @@ public record EcParameters(
     private static EcParameters of(VolumeInfo info, Path file) throws IOException {
         int version = info.version() == 0 ? RecordVersion.V3.number() : info.version();
         RecordVersion records = RecordVersion.of(version)
-                .orElseThrow(() -> new IOException(file + " says record version " + version + ", which is unknown"));
+                .orElseThrow(() -> new IOException(file + " specifies unknown record version " + version));
         CodingInfo coding = info.coding();
         ShardRatio ratio = coding != null && ShardRatio.isPossible(coding.dataShards(), coding.parityShards())
                 ? new ShardRatio(coding.dataShards(), coding.parityShards()) : ShardRatio.DEFAULT;

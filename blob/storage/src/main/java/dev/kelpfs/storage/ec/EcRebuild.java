@@ -55,12 +55,11 @@ final class EcRebuild {
         int wanted = wantedBits;
         while (wanted != 0) {
             if (Integer.bitCount(from) < ratio.data()) {
-                throw new IOException("volume " + target.name() + " has " + Integer.bitCount(from) + " good shards, " + ratio.data()
-                        + " are needed to make others");
+                throw new IOException("volume " + target.name() + " has only " + Integer.bitCount(from) + " intact shards, but a rebuild needs " + ratio.data());
             }
             int damaged = write(target, lowest(from, ratio.data()), wanted);
             if (damaged == 0) return wanted;
-            LOG.warn("shards {} of volume {} are damaged and not used", Arrays.toString(ShardBits.numbers(damaged)), target.name());
+            LOG.warn("ignoring corrupt shards {} of volume {}", Arrays.toString(ShardBits.numbers(damaged)), target.name());
             from &= ~damaged;
             wanted |= damaged & replaceable;
         }
@@ -86,7 +85,7 @@ final class EcRebuild {
             byte[][] inputs = new byte[from.length][WINDOW_BYTES];
             byte[][] outputs = new byte[wanted.length][WINDOW_BYTES];
             for (long at = 0; at < layout.shardBytes(); at += WINDOW_BYTES) {
-                if (cancelled.getAsBoolean()) throw new IOException("the rebuild of volume " + target.name() + " was cancelled");
+                if (cancelled.getAsBoolean()) throw new IOException("rebuild of volume " + target.name() + " was cancelled");
                 int bytes = (int) Math.min(WINDOW_BYTES, layout.shardBytes() - at);
                 for (int i = 0; i < from.length; i++) {
                     source.read(from[i], at, ByteBuffer.wrap(inputs[i], 0, bytes));
@@ -113,8 +112,7 @@ final class EcRebuild {
     private void place(EcFiles target, int[] wanted, List<ShardWriter> writers) throws IOException {
         for (int i = 0; i < wanted.length; i++) {
             if (!isExpected(wanted[i], writers.get(i).checksums())) {
-                throw new IOException("shard " + wanted[i] + " of volume " + target.name() + " was made from good ones and does not fit "
-                        + target.ecsum() + "; that file is of another run, remove it and repeat");
+                throw new IOException("shard " + wanted[i] + " of volume " + target.name() + " was rebuilt from intact shards but does not match " + target.ecsum() + "; that file is from another encoder run, remove it and retry");
             }
             writers.get(i).sync();
         }

@@ -52,7 +52,7 @@ final class EcReceiver {
     /** @throws IOException if the other server has none */
     void index() throws IOException {
         Path staged = EcFiles.staged(files.ecx());
-        if (!stage(".ecx", staged)) throw new IOException("the source has no index of volume " + files.name());
+        if (!stage(".ecx", staged)) throw new IOException("source server has no index for volume " + files.name());
         disk.rename(staged, files.ecx());
         disk.syncDirectory(files.data());
     }
@@ -82,7 +82,7 @@ final class EcReceiver {
         Path path = files.shard(number);
         Path staged = EcFiles.staged(path);
         String suffix = path.getFileName().toString().substring(files.name().toString().length());
-        if (!stage(suffix, staged)) throw new IOException("the source has no shard " + number + " of volume " + files.name());
+        if (!stage(suffix, staged)) throw new IOException("source server has no shard " + number + " of volume " + files.name());
         boolean good = false;
         try {
             verify(staged, number, ratio);
@@ -101,8 +101,7 @@ final class EcReceiver {
             if (file.size() == expected.get().shardBytes()
                     && Arrays.equals(BlockChecksums.of(file, expected.get().blockBytes()), expected.get().shards().get(number))) return;
         }
-        throw new IOException("shard " + number + " of volume " + files.name()
-                + " does not fit its checksums; it is damaged at its source");
+        throw new IOException("checksum mismatch in shard " + number + " of volume " + files.name() + "; the shard is corrupt on the source server");
     }
 
     private Optional<byte[]> small(String suffix) throws IOException {
@@ -111,7 +110,7 @@ final class EcReceiver {
         if (!stage(suffix, staged)) return Optional.empty();
         try (DiskFile file = disk.open(staged, Open.READ)) {
             if (file.size() > MAX_SMALL_BYTES) {
-                throw new IOException(files.name() + suffix + " has " + file.size() + " bytes, far more than expected");
+                throw new IOException(files.name() + suffix + " is unexpectedly large: " + file.size() + " bytes");
             }
             ByteBuffer content = ByteBuffer.allocate((int) file.size());
             while (content.hasRemaining()) {

@@ -28,7 +28,7 @@ final class LocalShards implements ShardSource, Closeable {
                 ShardFile file = ShardFile.open(disk, each.files(), each.number(), each.directory());
                 shards.open.put(each.number(), file);
                 if (file.bytes() != shards.shardBytes()) {
-                    throw new IOException(file.path() + " has " + file.bytes() + " bytes, others of its volume " + shards.shardBytes());
+                    throw new IOException(file.path() + " has " + file.bytes() + " bytes, but the volume's other shards have " + shards.shardBytes());
                 }
             }
             opened = true;

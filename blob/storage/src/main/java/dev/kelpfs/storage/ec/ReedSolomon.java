@@ -54,11 +54,10 @@ public final class ReedSolomon {
      */
     public void compute(int fromBits, byte[][] from, int wantedBits, byte[][] wanted, int bytes) {
         if (Integer.bitCount(fromBits) != ratio.data() || from.length != ratio.data()) {
-            throw new IllegalArgumentException(ratio.data() + " shards are needed, got " + from.length);
+            throw new IllegalArgumentException("expected " + ratio.data() + " input shards, got " + from.length);
         }
         if (wanted.length != Integer.bitCount(wantedBits) || ((fromBits | wantedBits) & ~allBits()) != 0) {
-            throw new IllegalArgumentException("the code has " + ratio.total() + " shards, wanted are "
-                    + Arrays.toString(ShardBits.numbers(wantedBits)));
+            throw new IllegalArgumentException("invalid shards " + Arrays.toString(ShardBits.numbers(wantedBits)) + " requested from a code with " + ratio.total() + " shards");
         }
         if (kernels.size() > MAX_CACHED) kernels.clear();
         kernels.computeIfAbsent(new Wanted(fromBits, wantedBits, bytes >= LONG_BYTES), this::kernel).multiply(from, wanted, bytes);

@@ -56,7 +56,7 @@ public record ShardChecksums(ShardRatio ratio, int blockBytes, long shardBytes, 
         ByteBuffer bytes;
         try (DiskFile file = disk.open(path, Open.READ)) {
             long size = file.size();
-            if (size > MAX_BYTES) throw new IOException(path + " has " + size + " bytes, far more than expected");
+            if (size > MAX_BYTES) throw new IOException(path + " is unexpectedly large: " + size + " bytes");
             bytes = ByteBuffer.allocate((int) size);
             while (bytes.hasRemaining()) {
                 if (file.read(bytes, bytes.position()) < 0) break;
@@ -73,12 +73,12 @@ public record ShardChecksums(ShardRatio ratio, int blockBytes, long shardBytes, 
         int length = headed ? file.getInt() : -1;
         int crc = headed ? file.getInt() : 0;
         if (length != file.remaining() || crc != crc(file.duplicate())) {
-            throw new IOException(path + " is damaged: its head does not fit its content");
+            throw new IOException(path + " is corrupt: header does not match content");
         }
         try {
             return of(EcBitrotProtection.parseFrom(file), path);
         } catch (InvalidProtocolBufferException damaged) {
-            throw new IOException(path + " is damaged: " + damaged.getMessage(), damaged);
+            throw new IOException(path + " is corrupt: " + damaged.getMessage(), damaged);
         }
     }
 
@@ -96,7 +96,7 @@ public record ShardChecksums(ShardRatio ratio, int blockBytes, long shardBytes, 
                     && shard.getBlockCrc32C().size() == Integer.BYTES * Math.ceilDiv(shardBytes, blockBytes);
         }
         if (!known || !complete) {
-            throw new IOException(path + " does not have CRC-32C checksums of every shard, once and in order");
+            throw new IOException(path + " does not contain CRC-32C checksums for every shard exactly once and in order");
         }
         return new ShardChecksums(new ShardRatio(data, parity), blockBytes, shardBytes,
                 message.getShardsList().stream().map(shard -> unpacked(shard.getBlockCrc32C())).toList(), message.getEncodeUuid());

@@ -75,7 +75,7 @@ final class ShardFile {
     boolean checkPresence(Disk disk) {
         if (vanished || disk.exists(path)) return false;
         vanished = true;
-        LOG.error("{} is not there any more; the masters have it rebuilt from other shards", path);
+        LOG.error("{} has disappeared; the masters will rebuild it from other shards", path);
         return true;
     }
 
@@ -95,7 +95,7 @@ final class ShardFile {
         try {
             file.close();
         } catch (IOException failed) {
-            LOG.warn("closing {}: {}", path, failed.getMessage());
+            LOG.warn("failed to close {}: {}", path, failed.getMessage());
         }
     }
 
@@ -123,6 +123,6 @@ final class ShardFile {
     }
 
     private IOException endsEarly(long at) {
-        return new IOException(path + " ends at " + bytes + ", before " + at);
+        return new IOException("unexpected end of " + path + ": size is " + bytes + ", read at " + at);
     }
 }

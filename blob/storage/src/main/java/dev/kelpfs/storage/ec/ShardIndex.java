@@ -51,8 +51,7 @@ final class ShardIndex implements Closeable {
         try {
             long bytes = file.size();
             if (bytes % IndexRow.BYTES != 0) {
-                throw new IOException(path + " has " + bytes + " bytes, no multiple of " + IndexRow.BYTES
-                        + ": it is cut off, or comes from a build for large disks");
+                throw new IOException(path + " has " + bytes + " bytes, which is not a multiple of " + IndexRow.BYTES + ": the file is truncated or was written by a large-disk build");
             }
             ShardIndex index = new ShardIndex(path, file, bytes / IndexRow.BYTES);
             opened = true;
@@ -132,7 +131,7 @@ final class ShardIndex implements Closeable {
         while (page.hasRemaining()) {
             int got = now ? file.readNow(page, offset + page.position()) : file.read(page, offset + page.position());
             if (got == DiskFile.WOULD_BLOCK) return false;
-            if (got < 0) throw new IOException(path + " became shorter at " + (offset + page.position()));
+            if (got < 0) throw new IOException(path + " was truncated at offset " + (offset + page.position()));
             if (got == 0 && now) return false;
         }
         page.flip();

@@ -18,7 +18,7 @@ public record StripeLayout(int dataShards, long datBytes, long largeRows, BlockS
         public static final BlockSizes FORMAT = new BlockSizes(1L << 30, 1L << 20);
 
         public BlockSizes {
-            if (small < 1 || large < small) throw new IllegalArgumentException("blocks of " + large + " and " + small + " bytes");
+            if (small < 1 || large < small) throw new IllegalArgumentException("invalid block sizes: " + large + " and " + small + " bytes");
         }
     }
 
@@ -26,7 +26,7 @@ public record StripeLayout(int dataShards, long datBytes, long largeRows, BlockS
     public record Range(int shard, long offset, long bytes) {}
 
     public StripeLayout {
-        if (dataShards < 1 || datBytes < 0 || largeRows < 0) throw new IllegalArgumentException("no layout: " + datBytes + " bytes");
+        if (dataShards < 1 || datBytes < 0 || largeRows < 0) throw new IllegalArgumentException("invalid stripe layout for " + datBytes + " bytes");
     }
 
     /** The layout of a data file of this length. */
@@ -51,7 +51,7 @@ public record StripeLayout(int dataShards, long datBytes, long largeRows, BlockS
 
     /** The ranges of shards for a range of the data file, in order. */
     public List<Range> ranges(long offset, long bytes) {
-        if (offset < 0 || bytes < 0) throw new IllegalArgumentException("range of " + bytes + " bytes at " + offset);
+        if (offset < 0 || bytes < 0) throw new IllegalArgumentException("invalid range: " + bytes + " bytes at offset " + offset);
         List<Range> ranges = new ArrayList<>(2);
         for (long at = offset; at < offset + bytes; ) {
             Range piece = from(at, offset + bytes - at);

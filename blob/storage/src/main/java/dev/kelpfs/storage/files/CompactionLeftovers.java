@@ -19,7 +19,7 @@ public final class CompactionLeftovers {
     /** Brings the volume's files to their state before the vacuum or after it. Call it before they are opened. */
     public static void recover(Disk disk, VolumeFiles files) throws IOException {
         boolean committed = disk.exists(files.compactionCommit());
-        if (completeOrRemove(disk, files)) LOG.info("{}: an interrupted vacuum was {}", files.dat(), committed ? "completed" : "undone");
+        if (completeOrRemove(disk, files)) LOG.info("{}: interrupted vacuum was {}", files.dat(), committed ? "completed" : "rolled back");
     }
 
     /** @return false if there was nothing to do */

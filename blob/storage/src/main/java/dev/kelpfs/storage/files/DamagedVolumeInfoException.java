@@ -9,7 +9,7 @@ public final class DamagedVolumeInfoException extends IOException {
     private static final long serialVersionUID = 1L;
 
     DamagedVolumeInfoException(Path path, String problem, @Nullable Throwable cause) {
-        super(path + " cannot be understood: " + problem + "; restore it from a copy, or remove it to have a new one written",
+        super("cannot parse " + path + ": " + problem + "; restore it from a copy, or delete it to have it regenerated",
                 cause);
     }
 }

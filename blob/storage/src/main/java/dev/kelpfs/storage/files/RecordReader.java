@@ -33,11 +33,10 @@ public final class RecordReader {
         int dataBytes = version == RecordVersion.V1 ? bodyBytes : head.getInt(headBytes - Integer.BYTES);
         int metadataBytes = version == RecordVersion.V1 ? 0 : bodyBytes - Integer.BYTES - dataBytes;
         if (dataBytes < 0 || metadataBytes < 0) {
-            throw new DamagedRecordException(path, offset, "data length " + Integer.toUnsignedString(dataBytes)
-                    + " does not fit a body of " + bodyBytes + " bytes");
+            throw new DamagedRecordException(path, offset, "data length " + Integer.toUnsignedString(dataBytes) + " does not fit in a body of " + bodyBytes + " bytes");
         }
         if (metadataBytes > PIECE_BYTES) {
-            throw new DamagedRecordException(path, offset, metadataBytes + " bytes of metadata are more than there can be");
+            throw new DamagedRecordException(path, offset, "metadata length of " + metadataBytes + " bytes exceeds the maximum");
         }
         ByteBuffer rest = ByteBuffer.allocate(metadataBytes + version.tailBytes());
         readFully(file, path, rest, offset + headBytes + dataBytes, offset);
@@ -89,7 +88,7 @@ public final class RecordReader {
             readFully(file, path, head, offset, offset);
             mayBe = NeedleHeader.decode(head, 0).bodyBytes() == bodyBytes;
         }
-        if (!mayBe) throw new DamagedRecordException(path, offset, "no record with a body of " + bodyBytes + " bytes starts there");
+        if (!mayBe) throw new DamagedRecordException(path, offset, "no record with a body of " + bodyBytes + " bytes starts at this offset");
         ByteBuffer whole = ByteBuffer.allocate((int) bytes).limit((int) available);
         readFully(file, path, whole, offset, offset);
         return RawRecord.of(whole.clear(), version, bodyBytes, path, offset);
@@ -123,7 +122,7 @@ public final class RecordReader {
         int start = target.position();
         while (target.hasRemaining()) {
             if (file.read(target, from + target.position() - start) < 0) {
-                throw new DamagedRecordException(path, recordOffset, "the file ends inside the record");
+                throw new DamagedRecordException(path, recordOffset, "unexpected end of file inside the record");
             }
         }
     }

@@ -20,8 +20,8 @@ public record Superblock(RecordVersion version, ReplicaPlacement placement, Ttl 
     private static final int MAX_U16 = 0xffff;
 
     public Superblock {
-        if (revision < 0 || revision > MAX_U16) throw new IllegalArgumentException("revision must fit 16 bits, got " + revision);
-        if (extraBytes < 0 || extraBytes > MAX_U16) throw new IllegalArgumentException("extra length " + extraBytes);
+        if (revision < 0 || revision > MAX_U16) throw new IllegalArgumentException("revision must fit in 16 bits, got " + revision);
+        if (extraBytes < 0 || extraBytes > MAX_U16) throw new IllegalArgumentException("extra length must fit in 16 bits, got " + extraBytes);
     }
 
     /** The superblock of a new volume. */
@@ -34,8 +34,7 @@ public record Superblock(RecordVersion version, ReplicaPlacement placement, Ttl 
         ByteBuffer head = ByteBuffer.allocate(BYTES);
         while (head.hasRemaining()) {
             if (dat.read(head, head.position()) >= 0) continue;
-            throw new RefusedVolumeException(file + " has " + dat.size() + " bytes and so no superblock; if the volume "
-                    + "was never used remove the file, else restore it from a copy");
+            throw new RefusedVolumeException(file + " is too short for a superblock (" + dat.size() + " bytes); delete it if the volume was never used, otherwise restore it from a copy");
         }
         return decode(head, file);
     }
@@ -44,7 +43,7 @@ public record Superblock(RecordVersion version, ReplicaPlacement placement, Ttl 
     public static Superblock decode(ByteBuffer in, Path file) throws RefusedVolumeException {
         int number = in.get(0) & 0xff;
         RecordVersion version = RecordVersion.of(number).orElseThrow(() -> new RefusedVolumeException(
-                file + ": version " + number + " in the superblock, expected 1, 2 or 3; restore the file from a copy"));
+                file + ": invalid superblock version " + number + ", expected 1, 2 or 3; restore the file from a copy"));
         return new Superblock(version, ReplicaPlacement.fromByte(in.get(1)), Ttl.fromBytes(in.get(2), in.get(3)),
                 in.getShort(4) & MAX_U16, in.getShort(6) & MAX_U16);
     }

@@ -17,8 +17,7 @@ public final class UnsupportedFormats {
     /** @throws RefusedVolumeException if the info file names such a format */
     public static void refuse(VolumeFiles files, VolumeInfo info) throws RefusedVolumeException {
         if (info.remoteFiles() > 0) {
-            throw new RefusedVolumeException(files.vif() + ": the data of this volume lies in a remote tier, which this "
-                    + "release does not serve; download it with the server that moved it there");
+            throw new RefusedVolumeException(files.vif() + ": this volume's data is in a remote tier, which this release does not support;" + " download it using the server that uploaded it");
         }
         if (info.offsetBytes() != 0 && info.offsetBytes() != VolumeInfo.OFFSET_BYTES) {
             throw largeIndex(files.vif(), info.offsetBytes());
@@ -36,16 +35,13 @@ public final class UnsupportedFormats {
             refuse(files, info);
             refuseShards(disk, files);
             if (info.erasureCoded()) {
-                throw new RefusedVolumeException(files.vif() + ": this is the rest of an erasure-coded volume, whose shards are on other"
-                        + " servers; remove the file if they are");
+                throw new RefusedVolumeException(files.vif() + ": leftover of an erasure-coded volume with shards on other servers;" + " delete the file after confirming that the shards exist");
             }
         } catch (DamagedVolumeInfoException damaged) {
-            throw new RefusedVolumeException(damaged.getMessage() + "; there is no data file either, so nobody knows where its "
-                    + "data are; restore the files from a copy, or remove them");
+            throw new RefusedVolumeException(damaged.getMessage() + "; the data file is also missing, so the location of the data is unknown;" + " restore the files from a copy or delete them");
         }
         if (disk.exists(files.idx()) && disk.size(files.idx()) > 0) {
-            throw new RefusedVolumeException(files.idx() + " has rows, but " + files.dat() + " is missing; mount its disk or restore "
-                    + "it from a copy, or remove the index file if the volume is not wanted any more");
+            throw new RefusedVolumeException(files.idx() + " is not empty, but " + files.dat() + " is missing; mount its disk or restore it from a copy, or delete the index file if the volume" + " is no longer needed");
         }
     }
 
@@ -61,7 +57,7 @@ public final class UnsupportedFormats {
     }
 
     private static RefusedVolumeException coded(Path path) {
-        return new RefusedVolumeException(path + ": the volume is erasure-coded; ec.decode makes a plain one of it");
+        return new RefusedVolumeException(path + ": the volume is erasure-coded; run ec.decode to convert it to a regular volume");
     }
 
     /**
@@ -77,8 +73,6 @@ public final class UnsupportedFormats {
     }
 
     private static RefusedVolumeException largeIndex(Path path, int offsetBytes) {
-        return new RefusedVolumeException(path + ": the index of this volume has offsets of " + offsetBytes
-                + " bytes (large-disk build), this server reads offsets of " + VolumeInfo.OFFSET_BYTES
-                + "; serve it with the server that wrote it");
+        return new RefusedVolumeException(path + ": the index uses " + offsetBytes + "-byte offsets (large-disk build), but this server supports only " + VolumeInfo.OFFSET_BYTES + "-byte offsets; serve the volume with the server that wrote it");
     }
 }

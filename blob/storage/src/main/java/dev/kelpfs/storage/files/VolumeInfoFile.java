@@ -71,7 +71,7 @@ public final class VolumeInfoFile {
         try (DiskFile file = disk.open(path, Open.READ)) {
             long size = file.size();
             if (size == 0) return Optional.empty();
-            if (size > MAX_BYTES) throw new DamagedVolumeInfoException(path, size + " bytes are far more than expected", null);
+            if (size > MAX_BYTES) throw new DamagedVolumeInfoException(path, "file is unexpectedly large (" + size + " bytes)", null);
             ByteBuffer text = ByteBuffer.allocate((int) size);
             RecordReader.readFully(file, path, text, 0, 0);
             Parsed cached = last;
@@ -88,7 +88,7 @@ public final class VolumeInfoFile {
     /** @param path for messages */
     public static VolumeInfo parse(byte[] json, Path path) throws DamagedVolumeInfoException {
         try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), json)) {
-            if (in.nextToken() != JsonToken.START_OBJECT) throw new DamagedVolumeInfoException(path, "no JSON object", null);
+            if (in.nextToken() != JsonToken.START_OBJECT) throw new DamagedVolumeInfoException(path, "not a JSON object", null);
             Members members = new Members();
             while (in.nextToken() == JsonToken.PROPERTY_NAME) {
                 String name = in.currentName();
@@ -119,7 +119,7 @@ public final class VolumeInfoFile {
 
     /** Returns the JSON text. Volumes with remote files are never written. */
     public static String format(VolumeInfo info) {
-        if (info.remoteFiles() > 0) throw new IllegalArgumentException("remote files cannot be written, got " + info);
+        if (info.remoteFiles() > 0) throw new IllegalArgumentException("cannot write volume info with remote files: " + info);
         // Concatenated by hand: String.format loads the decimal symbols of the locale at every start.
         return String.join(",", "{" + member("files", "[]"),
                 member("version", info.version()),
@@ -184,8 +184,7 @@ public final class VolumeInfoFile {
             missing.removeAll(known);
             if (unknown.isEmpty() || missing.isEmpty()) return;
             String names = String.join(", ", unknown);
-            throw new DamagedVolumeInfoException(path, "members " + names.substring(0, Math.min(MAX_NAMES_CHARACTERS, names.length()))
-                    + " are unknown and " + String.join(", ", missing) + " are missing, so a name is damaged", null);
+            throw new DamagedVolumeInfoException(path, "corrupt field name: unknown fields " + names.substring(0, Math.min(MAX_NAMES_CHARACTERS, names.length())) + ", missing fields " + String.join(", ", missing), null);
         }
 
         VolumeInfo info() {
@@ -224,7 +223,7 @@ public final class VolumeInfoFile {
             return switch (in.currentToken()) {
                 case VALUE_TRUE -> true;
                 case VALUE_FALSE, VALUE_NULL -> false;
-                case null, default -> throw new NumberFormatException("found " + in.getString() + " where true or false belongs");
+                case null, default -> throw new NumberFormatException("expected true or false, found " + in.getString());
             };
         }
 

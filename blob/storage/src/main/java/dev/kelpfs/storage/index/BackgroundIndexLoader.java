@@ -80,7 +80,7 @@ final class BackgroundIndexLoader {
         }
         if (interrupted) Thread.currentThread().interrupt();
         if (failure instanceof Error error) throw error;
-        if (failure != null) throw new IllegalStateException("the index could not be filled", failure);
+        if (failure != null) throw new IllegalStateException("failed to load the index", failure);
     }
 
     private void work() {

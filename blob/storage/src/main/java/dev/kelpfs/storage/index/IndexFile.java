@@ -44,7 +44,7 @@ public final class IndexFile {
     static void fill(DiskFile file, ByteBuffer chunk, long offset) throws IOException {
         while (chunk.hasRemaining()) {
             if (file.read(chunk, offset + chunk.position()) < 0) {
-                throw new IOException("the index file became shorter while it was read at " + (offset + chunk.position()));
+                throw new IOException("index file was truncated while reading at offset " + (offset + chunk.position()));
             }
         }
     }

@@ -232,7 +232,7 @@ final class IndexSegment {
         int next = 0;
         for (int from = end - count; from < end; from++) {
             int to = Math.max(next, home(orderAt(slots, from), depth, end));
-            if (to > from) throw new IllegalStateException("a segment of " + count + " entries has too few slots");
+            if (to > from) throw new IllegalStateException("too few slots for a segment of " + count + " entries");
             move(slots, from, to);
             next = to + 1;
         }

@@ -99,7 +99,7 @@ public final class NeedleIndex implements AutoCloseable {
      * @return the entry it had before, or {@link IndexEntry#ABSENT}
      */
     public long put(long keyBits, long entry) {
-        if (entry >>> 32 == 0) throw new IllegalArgumentException("an entry needs an offset");
+        if (entry >>> 32 == 0) throw new IllegalArgumentException("entry must have a non-zero offset");
         long order = scrambler.scramble(keyBits);
         long stamp = lock.writeLock();
         try {

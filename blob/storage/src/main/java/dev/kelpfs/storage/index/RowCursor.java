@@ -56,7 +56,7 @@ public final class RowCursor {
     }
 
     private int at() {
-        if (!isOnRow()) throw new IllegalStateException("the cursor is on no row");
+        if (!isOnRow()) throw new IllegalStateException("cursor is not positioned on a row");
         return (int) (number - chunkFrom) * IndexRow.BYTES;
     }
 }

@@ -49,7 +49,7 @@ public final class RowsByOffset {
             });
             return;
         }
-        if (rows >>> Integer.SIZE != 0) throw new IOException("an index file of " + rows + " rows that are not in order");
+        if (rows >>> Integer.SIZE != 0) throw new IOException("unsorted index file is too large: " + rows + " rows");
         RowsByOffset sorted = new RowsByOffset(idx, rows, batchRows);
         while (sorted.nextBatch(visitor)) { }
     }
@@ -95,7 +95,7 @@ public final class RowsByOffset {
         row.clear();
         while (row.hasRemaining()) {
             if (idx.read(row, number * IndexRow.BYTES + row.position()) < 0) {
-                throw new IOException("the index file became shorter while it was read at row " + number);
+                throw new IOException("index file was truncated while reading row " + number);
             }
         }
         visitor.row(number, IndexRow.keyBits(row, 0), IndexRow.entry(row, 0));

@@ -46,7 +46,7 @@ public final class NeedleRecord {
         parser.header(keyBits, bodyBytes);
         NeedleMetadata.Fields fields = parser.fields();
         int tailAt = NeedleHeader.BYTES + bodyBytes;
-        if (buffer.limit() < tailAt + version.tailBytes()) throw parser.damage("the file ends inside the record");
+        if (buffer.limit() < tailAt + version.tailBytes()) throw parser.damage("unexpected end of file inside the record");
         if (bodyBytes == 0) {
             parser.tail(tailAt);
             return new NeedleRecord(buffer, NeedleHeader.BYTES, new NeedleMetadata(buffer, fields));
@@ -79,7 +79,7 @@ public final class NeedleRecord {
         NeedleMetadata.Fields fields = headParser.fields();
         int metadataBytes = version.hasMetadata() ? bodyBytes - Integer.BYTES - fields.dataBytes : 0;
         RecordParser restParser = new RecordParser(rest, version, file, offset, fields);
-        if (rest.limit() < metadataBytes + version.tailBytes()) throw restParser.damage("the file ends inside the record");
+        if (rest.limit() < metadataBytes + version.tailBytes()) throw restParser.damage("unexpected end of file inside the record");
         if (version.hasMetadata()) restParser.metadata(0, metadataBytes);
         restParser.tail(metadataBytes);
         return new NeedleMetadata(rest, fields);

@@ -35,10 +35,9 @@ public final class RawRecord {
     public static RawRecord of(ByteBuffer buffer, RecordVersion version, int bodyBytes, Path source, long offset)
             throws DamagedRecordException {
         ByteBuffer bytes = buffer.slice().order(ByteOrder.BIG_ENDIAN);
-        if (bodyBytes < 0) throw new DamagedRecordException(source, offset, "a record cannot have " + bodyBytes + " bytes");
+        if (bodyBytes < 0) throw new DamagedRecordException(source, offset, "invalid body length " + bodyBytes);
         if (bytes.limit() < NeedleHeader.BYTES) {
-            throw new DamagedRecordException(source, offset, bytes.limit() + " bytes are too few for a record, expected at least "
-                    + version.recordBytes(bodyBytes));
+            throw new DamagedRecordException(source, offset, "record is too short: got " + bytes.limit() + " bytes, expected at least " + version.recordBytes(bodyBytes));
         }
         long keyBits = NeedleHeader.keyBits(bytes, 0);
         return new RawRecord(bytes, version, bodyBytes, NeedleRecord.parse(bytes, version, keyBits, bodyBytes, source, offset));

@@ -58,7 +58,7 @@ public final class RecordEncoder {
      */
     public ByteBuffer[] encode(RawRecord record, long keyBits, long appendEpochNanos) {
         if (record.version() != version) {
-            throw new IllegalArgumentException("a record of version " + record.version() + " for a volume of " + version);
+            throw new IllegalArgumentException("record version " + record.version() + " does not match volume version " + version);
         }
         Cookie cookie = record.metadata().cookie();
         int bodyBytes = record.bodyBytes();

@@ -33,7 +33,7 @@ final class RecordParser {
 
     void header(long keyBits, int bodyBytes) throws DamagedRecordException {
         if (bodyBytes < 0) throw new IllegalArgumentException("negative body length " + bodyBytes);
-        if (buffer.limit() < NeedleHeader.BYTES) throw damage("the file ends inside the header");
+        if (buffer.limit() < NeedleHeader.BYTES) throw damage("unexpected end of file inside the header");
         fields.cookie = NeedleHeader.cookieBits(buffer, 0);
         fields.key = NeedleHeader.keyBits(buffer, 0);
         int found = NeedleHeader.bodyBytes(buffer, 0);
@@ -41,8 +41,7 @@ final class RecordParser {
             throw damage("found key " + Long.toHexString(fields.key) + ", expected " + Long.toHexString(keyBits));
         }
         if (found != bodyBytes) {
-            throw damage("size mismatch of key " + Long.toHexString(keyBits) + ": body has " + found + " bytes, expected "
-                    + bodyBytes);
+            throw damage("size mismatch for key " + Long.toHexString(keyBits) + ": body has " + found + " bytes, expected " + bodyBytes);
         }
     }
 
@@ -53,12 +52,12 @@ final class RecordParser {
             return NeedleHeader.BYTES;
         }
         if (bodyBytes < Integer.BYTES || buffer.limit() < NeedleRecord.DATA_AT) {
-            throw damage("a body of " + bodyBytes + " bytes has no room for its data length");
+            throw damage("a body of " + bodyBytes + " bytes is too short to hold the data length");
         }
         int dataBytes = buffer.getInt(NeedleHeader.BYTES);
         // No writer stores a body without data, but zeros left by a power loss look like one, with a valid checksum.
         if (dataBytes <= 0 || dataBytes > bodyBytes - Integer.BYTES) {
-            throw damage("data length " + Integer.toUnsignedString(dataBytes) + " does not fit a body of " + bodyBytes + " bytes");
+            throw damage("data length " + Integer.toUnsignedString(dataBytes) + " does not fit in a body of " + bodyBytes + " bytes");
         }
         fields.dataBytes = dataBytes;
         return NeedleRecord.DATA_AT;
@@ -83,12 +82,12 @@ final class RecordParser {
             at = inside(at + fields.mimeBytes, end, "MIME type");
         }
         if ((flags & NeedleFlags.LAST_MODIFIED) != 0 && at < end) {
-            int after = inside(at + LAST_MODIFIED_BYTES, end, "time of last modification");
+            int after = inside(at + LAST_MODIFIED_BYTES, end, "modification time");
             fields.lastModifiedEpochSeconds = (buffer.get(at) & 0xffL) << 32 | Integer.toUnsignedLong(buffer.getInt(at + 1));
             at = after;
         }
         if ((flags & NeedleFlags.TTL) != 0 && at < end) {
-            int after = inside(at + TTL_BYTES, end, "time to live");
+            int after = inside(at + TTL_BYTES, end, "TTL");
             fields.ttl = Ttl.fromBytes(buffer.get(at), buffer.get(at + 1));
             at = after;
         }
@@ -110,7 +109,7 @@ final class RecordParser {
     }
 
     private int inside(int at, int end, String field) throws DamagedRecordException {
-        if (at > end) throw damage("the " + field + " of key " + Long.toHexString(fields.key) + " runs past the end of the body");
+        if (at > end) throw damage(field + " field of key " + Long.toHexString(fields.key) + " extends past the end of the body");
         return at;
     }
 }

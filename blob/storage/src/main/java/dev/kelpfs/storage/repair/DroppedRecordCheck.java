@@ -115,9 +115,8 @@ public final class DroppedRecordCheck implements AutoCloseable {
             coverBytes(offset, version.recordBytes(header.bodyBytes()));
             return;
         }
-        String actual = header == null ? "ends before" : "has key " + header.key();
-        Mismatch misfit = new Mismatch(keyBits, offset, files.dat() + " at " + offset + " " + actual + ", the index has "
-                + (deletion ? "a deletion of key " : "key ") + Long.toHexString(keyBits) + " there");
+        String actual = header == null ? "is past the end of the file" : "has key " + header.key();
+        Mismatch misfit = new Mismatch(keyBits, offset, files.dat() + " at offset " + offset + " " + actual + ", but the index has " + (deletion ? "a deletion of key " : "key ") + Long.toHexString(keyBits) + " there");
         if (misfits++ == MAX_MISFITS) excessMisfit = misfit;
         if (misfits > MAX_MISFITS) return;
         rowBodyBytes.put(offset, bodyBytes);
@@ -156,8 +155,7 @@ public final class DroppedRecordCheck implements AutoCloseable {
     }
 
     private void report(Mismatch misfit, Findings findings) throws IOException {
-        findings.found(misfit.keyBits(), misfit.what() + "; " + files.idx() + " or the record is damaged. Stop the server and "
-                + "let weed fix make the index anew from the records, or let weed compact -dropUnreadable go by the index");
+        findings.found(misfit.keyBits(), misfit.what() + "; either " + files.idx() + " or the record is corrupt. Stop the server, then run weed fix to rebuild the index from the" + " records, or weed compact -dropUnreadable to trust the index");
     }
 
     private void markSuperseded(NeedleIndex records, DiskFile idx, long rows) throws IOException {
@@ -177,11 +175,10 @@ public final class DroppedRecordCheck implements AutoCloseable {
         if (IndexEntry.isLive(record)) {
             if (later) return;
             contradictions.add(new Mismatch(keyBits, offset,
-                    files.dat() + " at " + offset + ": a whole record of key " + key + " lies there, and nothing that replaces it "
-                            + "or deletes it; yet no row of the index leads to it"));
+                    files.dat() + " at offset " + offset + ": found a complete record for key " + key + " that was never overwritten or deleted, but no index row points to it"));
         } else if (IndexEntry.isLive(now) && !later) {
             contradictions.add(new Mismatch(keyBits, offset,
-                    files.dat() + " at " + offset + ": key " + key + " is deleted there, but not in the index"));
+                    files.dat() + " at offset " + offset + ": key " + key + " is deleted in the data file but not in the index"));
         }
     }
 

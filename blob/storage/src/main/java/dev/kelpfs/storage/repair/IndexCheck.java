@@ -124,9 +124,8 @@ public final class IndexCheck {
             return;
         }
         markUnreadable(mismatch);
-        String lost = header.key().bits() == keyBits ? "the key cannot be read" : "neither key can be read";
-        addContradiction("at " + offset + " lies a record of key " + header.key() + " with " + header.bodyBytes() + " bytes, the index has "
-                + "key " + Long.toHexString(keyBits) + " with " + IndexEntry.bodyBytes(entry) + " there; " + lost);
+        String lost = header.key().bits() == keyBits ? "the key is unreadable" : "both keys are unreadable";
+        addContradiction("the record at offset " + offset + " has key " + header.key() + " and " + header.bodyBytes() + " bytes, but the index has key " + Long.toHexString(keyBits) + " and " + IndexEntry.bodyBytes(entry) + " bytes; " + lost);
     }
 
     private void addContradiction(String problem) {

@@ -169,8 +169,7 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
     private void unknown(RecordWalk.Found found) throws IOException {
         if (found.offset() > lastKnownOffset) return;
         row(found.keyBits(), IndexCheck.unreadable(found.offset(), found.bodyBytes()));
-        report.countDamage("the record of key " + Long.toHexString(found.keyBits()) + " at " + found.offset()
-                + " is an empty file or a deletion, and its row is lost");
+        report.countDamage("the record for key " + Long.toHexString(found.keyBits()) + " at offset " + found.offset() + " has lost its index row and could be an empty file or a deletion");
     }
 
     // The record keeps its row, so that reading it fails. Without a row an older content of the key would reappear.
@@ -182,7 +181,7 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
             return;
         }
         row(found.keyBits(), IndexEntry.of(found.offset(), found.bodyBytes()));
-        report.countDamage("the record of key " + Long.toHexString(found.keyBits()) + " at " + found.offset() + " fails its check");
+        report.countDamage("the record for key " + Long.toHexString(found.keyBits()) + " at offset " + found.offset() + " failed verification");
     }
 
     @Override
@@ -192,7 +191,7 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
             report.tornTail(to - from);
             return;
         }
-        report.countDamage("the bytes from " + from + " to " + to + " form no record");
+        report.countDamage("no valid record between offsets " + from + " and " + to);
         if (gaps.size() < KeyMismatch.MAX_EXAMINED) gaps.add(new PreviousIndex.Gap(from, to));
     }
 

@@ -146,12 +146,10 @@ final class KeyMismatch {
         String row = Long.toHexString(rowKey);
         String header = Long.toHexString(headerKey);
         String lost = switch (verdict) {
-            case ROW, HEADER -> "key " + row + " cannot be read";
-            case EITHER -> "key " + row + " cannot be read, and if it is the right one its content is under the other";
-            case NEITHER -> "neither key can be read";
+            case ROW, HEADER -> "key " + row + " is unreadable";
+            case EITHER -> "key " + row + " is unreadable, and if it is the correct key, its content is stored under the other one";
+            case NEITHER -> "both keys are unreadable";
         };
-        return "at " + offset() + " lies a record " + (headerKey == 0 ? "without a key" : "of key " + header)
-                + ", the index has key " + row + " there; " + lost + "; weed compact -dropUnreadable gives up "
-                + "what cannot, and nothing else";
+        return "the record at offset " + offset() + " has " + (headerKey == 0 ? "no key" : "key " + header) + ", but the index has key " + row + "; " + lost + "; weed compact -dropUnreadable drops only the unreadable records";
     }
 }

@@ -52,7 +52,7 @@ final class PreviousIndex {
         RowsByOffset.walk(old, old.size() / IndexRow.BYTES, (_, keyBits, entry) -> compare(keyBits, entry));
         finishOffset();
         if (mismatches.size() > KeyMismatch.MAX_EXAMINED) {
-            LOG.warn("the old index is not used: it differs from the data in more than {} places, as if it were of another volume",
+            LOG.warn("ignoring the old index: it differs from the data file in more than {} places and may belong" + " to another volume",
                     KeyMismatch.MAX_EXAMINED);
             return;
         }
@@ -143,7 +143,7 @@ final class PreviousIndex {
             chunk.clear().limit((int) Math.min(chunk.capacity(), end - start));
             long from = end - chunk.limit();
             while (chunk.hasRemaining()) {
-                if (newIndex.read(chunk, from + chunk.position()) < 0) throw new IOException("the new index became shorter");
+                if (newIndex.read(chunk, from + chunk.position()) < 0) throw new IOException("the new index was unexpectedly truncated");
             }
             newIndex.write(chunk.flip(), from + IndexRow.BYTES);
         }

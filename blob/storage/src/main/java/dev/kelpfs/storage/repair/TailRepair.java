@@ -66,10 +66,9 @@ public final class TailRepair implements RecordWalk.Visitor {
         if (added > 0) {
             writeRows();
             idx.sync();
-            LOG.warn("{}: added {} complete records that were missing in the index", files.dat(), added);
+            LOG.warn("{}: indexed {} complete records that were missing from the index", files.dat(), added);
         }
-        if (keptIn != null) LOG.warn("{}: an incomplete record of {} bytes at the end of the data file was removed and saved in"
-                + " {}", files.dat(), size - goodEnd, keptIn);
+        if (keptIn != null) LOG.warn("{}: truncated an incomplete record of {} bytes from the end of the data file and saved it to {}", files.dat(), size - goodEnd, keptIn);
         return goodEnd;
     }
 
@@ -98,7 +97,7 @@ public final class TailRepair implements RecordWalk.Visitor {
 
     // The last record may have lost some of its padding, whose content has no meaning.
     private void pad(long size, long end) throws IOException {
-        if (end - size > RecordVersion.UNIT_BYTES) throw new IllegalStateException("more than padding is missing at " + size);
+        if (end - size > RecordVersion.UNIT_BYTES) throw new IllegalStateException("more than just padding is missing at offset " + size);
         dat.write(ByteBuffer.allocate((int) (end - size)), size);
     }
 

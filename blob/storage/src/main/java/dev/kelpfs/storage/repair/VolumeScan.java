@@ -60,7 +60,7 @@ public final class VolumeScan implements AutoCloseable {
     }
 
     private static void refuseMissing(Disk disk, Path idx) throws RefusedVolumeException {
-        if (!disk.exists(idx)) throw new RefusedVolumeException(idx + " is missing; weed fix makes it anew from the data file");
+        if (!disk.exists(idx)) throw new RefusedVolumeException(idx + " is missing; run weed fix to rebuild it from the data file");
     }
 
     /** Returns the contradiction between the two files, if there is one. */
@@ -71,7 +71,7 @@ public final class VolumeScan implements AutoCloseable {
         IndexCheck check = replay.check(dat.file(), files.dat(), loaded.file());
         boolean holes = replay.hasHoles() || replay.lacksFirstRecords(dat.superblock().firstRecordAt());
         if (lost || torn || holes || check.isIndexDamaged()) {
-            throw new RefusedVolumeException(files.idx() + " is damaged; weed fix makes it anew from the data file");
+            throw new RefusedVolumeException(files.idx() + " is corrupt; run weed fix to rebuild it from the data file");
         }
         return check.contradiction();
     }
@@ -103,8 +103,7 @@ public final class VolumeScan implements AutoCloseable {
         long from = loaded.replay().namesRecords() ? loaded.replay().end() : dat.superblock().firstRecordAt();
         long bytes = dat.file().size() - from;
         if (bytes > 0) {
-            warnings.add(bytes + " bytes of " + files.dat() + " from " + from + " on are in no row of the index; weed fix "
-                    + "gives rows to the whole records among them");
+            warnings.add(bytes + " bytes of " + files.dat() + " starting at offset " + from + " are not indexed; run weed fix to index the complete records among them");
         }
         return warnings;
     }

@@ -62,7 +62,7 @@ final class ScrubPass {
             problem(files.files().dat() + " has " + found.dat() + " bytes, expected " + expected.dat());
         }
         if (expected.idx() == 0 && expected.dat() > files.firstRecordAt()) {
-            problem(files.files().idx() + " is empty, and " + files.files().dat() + " has " + expected.dat() + " bytes");
+            problem(files.files().idx() + " is empty, but " + files.files().dat() + " has " + expected.dat() + " bytes");
         }
     }
 
@@ -72,8 +72,7 @@ final class ScrubPass {
         int bodyBytes = IndexEntry.bodyBytes(entry);
         if (bodyBytes >= 0) records++;
         if (bodyBytes < IndexEntry.DELETED_BODY_BYTES || (IndexEntry.offset(entry) == 0 && bodyBytes >= 0)) {
-            problem(files.files().idx() + " at " + number * IndexRow.BYTES + ": a row of key " + Long.toHexString(keyBits)
-                    + " with offset " + IndexEntry.offset(entry) + " and size " + bodyBytes + " is none that anybody writes");
+            problem(files.files().idx() + " at " + number * IndexRow.BYTES + ": invalid row for key " + Long.toHexString(keyBits) + " with offset " + IndexEntry.offset(entry) + " and size " + bodyBytes);
         }
     }
 
@@ -88,12 +87,10 @@ final class ScrubPass {
         if (unclear) return;
         long end = offset + version.recordBytes(bodyBytes);
         if (offset < previousEnd) {
-            problem(files.files().idx() + ": the records of keys " + Long.toHexString(previousKey) + " and "
-                    + Long.toHexString(keyBits) + " overlap at " + offset);
+            problem(files.files().idx() + ": the records for keys " + Long.toHexString(previousKey) + " and " + Long.toHexString(keyBits) + " overlap at offset " + offset);
         }
         if (end > files.expected().dat()) {
-            problem(files.files().idx() + ": the record of key " + Long.toHexString(keyBits) + " at " + offset
-                    + " ends past the end of the data at " + files.expected().dat());
+            problem(files.files().idx() + ": the record for key " + Long.toHexString(keyBits) + " at offset " + offset + " extends past the end of the data at " + files.expected().dat());
         }
         if (end < previousEnd) return;
         previousKey = keyBits;
@@ -124,7 +121,7 @@ final class ScrubPass {
         } catch (DamagedRecordException | DeviceErrorException damage) {
             boolean dead = IndexEntry.bodyBytes(entry) >= 0 && !files.isLive(keyBits, entry);
             if (IndexEntry.isLive(entry) && !dead && damagedKeys.size() < MAX_KEYS) damagedKeys.add(keyBits);
-            problem(damage.getMessage() + (dead ? "; nobody misses it, the file was deleted or overwritten: a vacuum leaves it out" : ""));
+            problem(damage.getMessage() + (dead ? "; harmless, because the file was deleted or overwritten and the next vacuum will drop it" : ""));
             return false;
         }
     }

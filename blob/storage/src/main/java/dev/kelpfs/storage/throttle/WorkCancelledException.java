@@ -7,6 +7,6 @@ public final class WorkCancelledException extends IOException {
     private static final long serialVersionUID = 1L;
 
     public WorkCancelledException() {
-        super("the work was stopped");
+        super("operation cancelled");
     }
 }

@@ -126,9 +126,9 @@ final class CompactedFiles {
 
     private void endRecord(long keyBits, long entry) throws IOException {
         long end = datEnd();
-        if (end % RecordVersion.UNIT_BYTES != 0) throw new IllegalStateException("a record ends at " + end);
+        if (end % RecordVersion.UNIT_BYTES != 0) throw new IllegalStateException("record ends at unaligned offset " + end);
         if (recordStart >= IndexEntry.OFFSET_LIMIT_BYTES) {
-            throw new IOException(files.compactedDat() + " has reached " + recordStart + " bytes, the most its index can express");
+            throw new IOException(files.compactedDat() + " has reached " + recordStart + " bytes, the maximum that its index can address");
         }
         if (idxPiece.remaining() < IndexRow.BYTES) flushIdx();
         IndexRow.encode(idxPiece, keyBits, entry);
@@ -188,7 +188,7 @@ final class CompactedFiles {
             }
             for (DiskFile file : before) file.close();
         } catch (IOException failed) {
-            LOG.warn("{}: error messages will have the name of the temporary vacuum file: {}", files.dat(), failed.getMessage());
+            LOG.warn("{}: failed to reopen after vacuum; error messages will show the temporary file name: {}", files.dat(), failed.getMessage());
         }
     }
 

@@ -115,7 +115,7 @@ final class Compaction implements RewriteOwner {
         current.swap.syncNames();
         new CompactionVerifier(rewrite, newFiles, rate, this::checkStopped).run(liveEnd, copy.skipped());
         current.catchUp = new IncrementalCopy(rewrite, source, copier, newFiles, removed, start);
-        LOG.info("{}: copied {} needles from {} to {} bytes, left out {} expired and {} unreadable ones", rewrite.volume(),
+        LOG.info("{}: copied {} needles, reducing {} bytes to {}; skipped {} expired and {} unreadable needles", rewrite.volume(),
                 copy.copied(), start.datEnd(), newFiles.ends().datEnd(), copy.expired(), copy.dropped());
         return new CompactResult.Compacted(copy.copied(), copy.expired(), copy.dropped(), newFiles.ends().datEnd());
     }
@@ -125,8 +125,7 @@ final class Compaction implements RewriteOwner {
         DiskSpace space = rewrite.disk().space(rewrite.files().dataDirectory());
         long needed = Math.max(options.preallocateBytes(), live.bytes() + live.records() * IndexRow.BYTES);
         if (space.freeBytes() >= needed) return Optional.empty();
-        return Optional.of("a vacuum of " + rewrite.volume() + " needs " + needed + " bytes free, there are "
-                + space.freeBytes() + "; free some, or move volumes elsewhere");
+        return Optional.of("vacuuming " + rewrite.volume() + " needs " + needed + " free bytes, but only " + space.freeBytes() + " are available; free up space or move volumes elsewhere");
     }
 
     private ByteRateLimiter rate() {
@@ -157,7 +156,7 @@ final class Compaction implements RewriteOwner {
             kept = retry && markReady();
             return result;
         } catch (WorkCancelledException stopped) {
-            return new CommitResult.Refused(current.rewrite.volume() + " is about to be unmounted");
+            return new CommitResult.Refused(current.rewrite.volume() + " is being unmounted");
         } catch (UnreadableRecordException damaged) {
             return new CommitResult.Unreadable(damaged.keyBits(), String.valueOf(damaged.getMessage()));
         } catch (DiskFullException full) {
@@ -173,7 +172,7 @@ final class Compaction implements RewriteOwner {
     private CommitResult commit(Work current) throws IOException {
         CompactedFiles newFiles = current.newFiles;
         IncrementalCopy catchUp = current.catchUp;
-        if (newFiles == null || catchUp == null) throw new IllegalStateException("a commit without compacted files");
+        if (newFiles == null || catchUp == null) throw new IllegalStateException("cannot commit without compacted files");
         if (!newFiles.exist()) {
             return new CommitResult.NothingCompacted("compact swap aborted: missing .cpd/.cpx of " + current.rewrite.volume());
         }
@@ -200,7 +199,7 @@ final class Compaction implements RewriteOwner {
             }
             return result.get();
         }
-        return new CommitResult.Outpaced(current.rewrite.volume() + " is written faster than a vacuum can follow; try again later");
+        return new CommitResult.Outpaced("vacuum cannot keep up with writes to " + current.rewrite.volume() + "; retry later");
     }
 
     private Optional<CommitResult> lastRound(Work current, CompactedFiles newFiles, IncrementalCopy catchUp,
@@ -231,7 +230,7 @@ final class Compaction implements RewriteOwner {
         if (now == Phase.COMMITTING) return new CleanupResult.Committing("the vacuum is being committed");
         if (now == Phase.COMPACTING && !observer.isCancelled()) {
             return new CleanupResult.Committing(
-                    "a vacuum is under way that somebody else waits for; it removes its files itself if it fails");
+                    "another caller is waiting for a running vacuum, which will remove its own files if it" + " fails");
         }
         stop();
         return new CleanupResult.Clean();
@@ -243,7 +242,7 @@ final class Compaction implements RewriteOwner {
         current.keepNames = rewrite.disk().exists(rewrite.files().compactionCommit());
         end(current);
         return current.keepNames
-                ? new CleanupResult.Committing(rewrite.files().compactionCommit() + " says that a vacuum was committed")
+                ? new CleanupResult.Committing("commit marker " + rewrite.files().compactionCommit() + " exists, so the vacuum was already committed")
                 : new CleanupResult.Clean();
     }
 
@@ -264,7 +263,7 @@ final class Compaction implements RewriteOwner {
             phase = Phase.COMMITTING;
             current = work;
         }
-        if (current == null) throw new IllegalStateException("ready without files");
+        if (current == null) throw new IllegalStateException("compaction is ready but has no files");
         current.keepNames |= leavingFiles;
         end(current);
         return true;
@@ -303,7 +302,7 @@ final class Compaction implements RewriteOwner {
             if (current.newFiles != null) current.newFiles.close();
             if (!current.keepNames) current.swap.removeNewFiles();
         } catch (IOException failed) {
-            LOG.warn("{}: files of a vacuum are left behind until the next one, or the next start: {}",
+            LOG.warn("{}: failed to delete vacuum files; they will be removed by the next vacuum or restart: {}",
                     current.rewrite.volume(), failed.getMessage());
         } finally {
             current.rewrite.close();

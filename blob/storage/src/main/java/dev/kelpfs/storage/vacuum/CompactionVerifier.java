@@ -39,13 +39,11 @@ final class CompactionVerifier {
         try {
             IndexFile.walk(copy.idx(), 0, copy.ends().idxEnd() / IndexRow.BYTES, (_, keyBits, entry) -> row(keyBits, entry));
         } catch (DamagedRecordException damage) {
-            throw new IOException("the vacuum of " + rewrite.volume() + " has written what it cannot read back ("
-                    + damage.getMessage() + "); the old files stay in use, check the disk", damage);
+            throw new IOException("vacuum of " + rewrite.volume() + " failed read-back verification (" + damage.getMessage() + "); the old files remain in use, check the disk", damage);
         }
         long missing = LiveRecords.missing(rewrite.index(), copy.index(), datEnd, rewrite.version());
         if (missing > leftOut) {
-            throw new IOException("the vacuum of " + rewrite.volume() + " has missed " + (missing - leftOut)
-                    + " needles; the old files stay in use");
+            throw new IOException("vacuum of " + rewrite.volume() + " missed " + (missing - leftOut) + " needles; the old files remain in use");
         }
     }
 
@@ -55,8 +53,7 @@ final class CompactionVerifier {
         int bodyBytes = IndexEntry.bodyBytes(entry);
         RecordVersion version = rewrite.version();
         if (copy.index().find(keyBits) != entry) {
-            throw new DamagedRecordException(records.path(), offset, "the row of key " + Long.toHexString(keyBits)
-                    + " is not what was written");
+            throw new DamagedRecordException(records.path(), offset, "the row for key " + Long.toHexString(keyBits) + " does not match what was written");
         }
         if (records.isSmall(bodyBytes)) {
             NeedleRecord.parse(records.record(offset, bodyBytes), version, keyBits, bodyBytes, records.path(), offset);

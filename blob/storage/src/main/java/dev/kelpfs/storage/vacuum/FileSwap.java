@@ -85,7 +85,7 @@ final class FileSwap {
         if (failure == null) newFiles.reopenAsVolume();
         newFiles.handOver();
         rewrite.replace(newFiles.dat(), newFiles.idx(), newFiles.index(), newFiles.ends());
-        if (failure != null) throw incompleteSwap("was given its new data file but not its new index file", failure);
+        if (failure != null) throw incompleteSwap("was replaced but its index file was not", failure);
     }
 
     private void removeMarker(IOException cause) throws IncompleteSwapException {
@@ -94,13 +94,12 @@ final class FileSwap {
             disk.syncDirectory(files.dataDirectory());
         } catch (IOException failed) {
             failed.addSuppressed(cause);
-            throw incompleteSwap("may or may not be given its new files by the next start", failed);
+            throw incompleteSwap("may or may not be replaced on the next start", failed);
         }
     }
 
     private IncompleteSwapException incompleteSwap(String problem, IOException cause) {
-        String message = files.dat() + " " + problem + ", because the disk failed in a vacuum (" + cause.getMessage()
-                + "); restart the server on a healthy disk to have the vacuum completed or undone";
+        String message = files.dat() + " " + problem + ", because of a disk error during vacuum (" + cause.getMessage() + "); restart the server on a healthy disk to complete or roll back the vacuum";
         rewrite.halfDone(message);
         return new IncompleteSwapException(message, cause);
     }
@@ -113,7 +112,7 @@ final class FileSwap {
             disk.delete(files.compactionCommit());
             disk.syncDirectory(files.dataDirectory());
         } catch (IOException failed) {
-            LOG.warn("{}: cleaning up after a vacuum failed, the next start does it: {}", files.dat(), failed.getMessage());
+            LOG.warn("{}: post-vacuum cleanup failed and will be retried on the next start: {}", files.dat(), failed.getMessage());
         }
     }
 }

@@ -134,7 +134,7 @@ final class LiveRecordCopy {
 
     private void skip(long keyBits, String detail, CompactObserver observer) throws IOException {
         if (!dropUnreadable) throw new UnreadableRecordException(keyBits, detail);
-        LOG.warn("{}: dropped the unreadable record of key {}: {}", rewrite.volume(), Long.toHexString(keyBits), detail);
+        LOG.warn("{}: dropped the unreadable record for key {}: {}", rewrite.volume(), Long.toHexString(keyBits), detail);
         observer.dropped(keyBits, detail);
     }
 

@@ -110,7 +110,7 @@ final class RecordCopier {
             piece.clear().limit((int) Math.min(piece.capacity(), to - at));
             while (piece.hasRemaining()) {
                 if (source.file().read(piece, at + piece.position()) < 0) {
-                    throw new DamagedRecordException(source.path(), recordOffset, "the file ends inside the record");
+                    throw new DamagedRecordException(source.path(), recordOffset, "unexpected end of file inside the record");
                 }
             }
             piece.flip();
@@ -144,7 +144,7 @@ final class RecordCopier {
 
     private NeedleMetadata marker(long keyBits, long entry) throws IOException {
         long offset = IndexEntry.offset(entry);
-        if (offset == 0) throw new DamagedRecordException(source.path(), 0, "the row names no marker");
+        if (offset == 0) throw new DamagedRecordException(source.path(), 0, "the row does not point to a marker");
         return NeedleRecord.parse(source.record(offset, 0), source.version(), keyBits, 0, source.path(), offset).metadata();
     }
 }

@@ -81,6 +81,6 @@ final class RecordSource {
         }
         windowEnd = offset + window.position();
         window.clear();
-        if (windowEnd < offset + bytes) throw new DamagedRecordException(path, offset, "the file ends inside the record");
+        if (windowEnd < offset + bytes) throw new DamagedRecordException(path, offset, "unexpected end of file inside the record");
     }
 }

@@ -63,7 +63,7 @@ final class RemovedKeys {
                         beganEpochNanos);
             }
         } catch (IOException failed) {
-            LOG.warn("{}: the keys of deleted files could not be kept: {}", rewrite.volume(), failed.getMessage());
+            LOG.warn("{}: failed to save tombstones: {}", rewrite.volume(), failed.getMessage());
         }
     }
 }

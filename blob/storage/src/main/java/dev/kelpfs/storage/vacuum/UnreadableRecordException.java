@@ -10,8 +10,7 @@ final class UnreadableRecordException extends IOException {
     private final long keyBits;
 
     UnreadableRecordException(long keyBits, DamagedRecordException damage) {
-        super("a live record cannot be read: " + damage.getMessage()
-                + "; repair the needle from another copy of the volume, or have the vacuum drop it", damage);
+        super("unreadable live record: " + damage.getMessage() + "; repair the needle from another replica, or have the vacuum drop it", damage);
         this.keyBits = keyBits;
     }
 

@@ -21,7 +21,7 @@ final class AppendLog {
     /** @param datEnd where the next record starts, a multiple of 8 */
     AppendLog(FileGeneration generation, long datEnd, long idxEnd, long lastEpochNanos) {
         if (datEnd % 8 != 0 || idxEnd % IndexRow.BYTES != 0) {
-            throw new IllegalArgumentException("ends " + datEnd + " and " + idxEnd + " are not on a boundary");
+            throw new IllegalArgumentException("end offsets " + datEnd + " and " + idxEnd + " are not aligned");
         }
         this.generation = generation;
         this.encoder = new RecordEncoder(generation.version);
@@ -79,8 +79,7 @@ final class AppendLog {
             if (file.size() > end) file.truncate(end);
         } catch (IOException failed) {
             cause.addSuppressed(failed);
-            throw new UntruncatableTailException("an append to " + generation.datPath + " failed and what it wrote after " + end
-                    + " could not be cut off; restart the server on a healthy disk to have the volume repaired", cause);
+            throw new UntruncatableTailException("append to " + generation.datPath + " failed and the file could not be truncated back to " + end + "; restart the server on a healthy disk to repair the volume", cause);
         }
     }
 }

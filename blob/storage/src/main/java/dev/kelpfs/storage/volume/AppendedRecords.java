@@ -108,11 +108,10 @@ public final class AppendedRecords implements AutoCloseable {
      */
     public int read(ByteBuffer target, long offset) throws IOException {
         if (offset < from || offset + target.remaining() > end) {
-            throw new IllegalArgumentException("bytes " + offset + " to " + (offset + target.remaining())
-                    + " lie outside of " + from + " to " + end);
+            throw new IllegalArgumentException("range " + offset + " to " + (offset + target.remaining()) + " is outside " + from + " to " + end);
         }
         int got = volume.guarded(() -> generation.dat.read(target, offset));
-        if (got <= 0) throw new DamagedRecordException(generation.datPath, offset, "the file ends before " + end);
+        if (got <= 0) throw new DamagedRecordException(generation.datPath, offset, "unexpected end of file before offset " + end);
         return got;
     }
 

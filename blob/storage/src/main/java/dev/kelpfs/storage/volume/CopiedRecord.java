@@ -46,7 +46,7 @@ public final class CopiedRecord {
      */
     public void applyTo(Volume copy) throws IOException {
         if (bytes.remaining() < version.recordBytes(0) - version.paddingBytes(0)) {
-            throw new DamagedRecordException(source, 0, bytes.remaining() + " bytes are too few for a record");
+            throw new DamagedRecordException(source, 0, "record is too short: " + bytes.remaining() + " bytes");
         }
         NeedleHeader header = NeedleHeader.decode(bytes, bytes.position());
         if (header.bodyBytes() == 0 && EmptyRecord.of(bytes.slice(), version) != EmptyRecord.LIVE_EMPTY) {
@@ -59,9 +59,9 @@ public final class CopiedRecord {
             case AppendResult.ReadOnly(var reason) -> throw new IOException(copy + " is read-only: " + reason);
             case AppendResult.VolumeFull(var detail) -> throw new IOException(copy + " is full: " + detail);
             case AppendResult.DiskFull(var detail) -> throw new IOException(detail);
-            case AppendResult.Busy _ -> throw new IOException("too many writes to " + copy + " wait; try again later");
-            case AppendResult.Unmounted _ -> throw new IOException(copy + " was unmounted just now");
-            case AppendResult.WrongCookie _ -> throw new IllegalStateException("a raw record has met a cookie");
+            case AppendResult.Busy _ -> throw new IOException("too many queued writes to " + copy + "; retry later");
+            case AppendResult.Unmounted _ -> throw new IOException(copy + " was unmounted concurrently");
+            case AppendResult.WrongCookie _ -> throw new IllegalStateException("unexpected cookie mismatch for a raw record");
         }
     }
 
@@ -70,9 +70,9 @@ public final class CopiedRecord {
             case DeleteResult.Deleted _, DeleteResult.NotFound _ -> { }
             case DeleteResult.ReadOnly(var reason) -> throw new IOException(copy + " is read-only: " + reason);
             case DeleteResult.DiskFull(var detail) -> throw new IOException(detail);
-            case DeleteResult.Busy _ -> throw new IOException("too many writes to " + copy + " wait; try again later");
-            case DeleteResult.Unmounted _ -> throw new IOException(copy + " was unmounted just now");
-            case DeleteResult.WrongCookie _ -> throw new IllegalStateException("a deletion without cookie has met one");
+            case DeleteResult.Busy _ -> throw new IOException("too many queued writes to " + copy + "; retry later");
+            case DeleteResult.Unmounted _ -> throw new IOException(copy + " was unmounted concurrently");
+            case DeleteResult.WrongCookie _ -> throw new IllegalStateException("unexpected cookie mismatch for a deletion without a cookie");
         }
     }
 }

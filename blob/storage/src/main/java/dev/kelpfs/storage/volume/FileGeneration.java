@@ -110,7 +110,7 @@ final class FileGeneration implements RecordFile {
     /** Returns true if nobody holds the files any more. */
     private boolean leave() {
         int left = holders.decrementAndGet();
-        if (left < 0) throw new IllegalStateException("generation of " + datPath + " released more often than acquired");
+        if (left < 0) throw new IllegalStateException("generation of " + datPath + " was released more times than it was acquired");
         return left == 0;
     }
 
@@ -120,7 +120,7 @@ final class FileGeneration implements RecordFile {
             try {
                 file.close();
             } catch (IOException failed) {
-                LOG.warn("closing {}: {}", datPath, failed.getMessage());
+                LOG.warn("failed to close {}: {}", datPath, failed.getMessage());
             }
         }
     }

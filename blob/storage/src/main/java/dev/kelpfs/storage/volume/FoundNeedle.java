@@ -104,8 +104,7 @@ public final class FoundNeedle implements AutoCloseable {
             target.limit(limit);
         }
         if (!isComplete(target)) {
-            throw new DamagedRecordException(file.path(), offset, "the file ends inside the record of key "
-                    + Long.toHexString(keyBits));
+            throw new DamagedRecordException(file.path(), offset, "unexpected end of file inside the record for key " + Long.toHexString(keyBits));
         }
     }
 
@@ -116,7 +115,7 @@ public final class FoundNeedle implements AutoCloseable {
      * @throws DamagedRecordException if it is not the record that the index names, or its checksum fails
      */
     public NeedleRecord parse(ByteBuffer complete) throws DamagedRecordException {
-        if (!isComplete(complete)) throw new IllegalStateException("the record is not complete");
+        if (!isComplete(complete)) throw new IllegalStateException("record has not been fully read");
         complete.order(ByteOrder.BIG_ENDIAN);
         int recorded = NeedleHeader.bodyBytes(complete, 0);
         int valid = recorded == bodyBytes || !RecordReader.isPossibleLength(file.version(), bodyBytes, recorded) ? bodyBytes : recorded;
@@ -180,9 +179,9 @@ public final class FoundNeedle implements AutoCloseable {
      * @throws DamagedRecordException if the file ends there
      */
     public int readData(ByteBuffer target, long dataOffset) throws IOException {
-        if (dataOffset + target.remaining() > bodyBytes) throw new IllegalArgumentException("beyond the data: " + dataOffset);
+        if (dataOffset + target.remaining() > bodyBytes) throw new IllegalArgumentException("read at offset " + dataOffset + " extends past the data");
         int got = device.guarded(() -> file.data().read(target, dataAt() + dataOffset));
-        if (got <= 0) throw new DamagedRecordException(file.path(), offset, "the file ends inside the data");
+        if (got <= 0) throw new DamagedRecordException(file.path(), offset, "unexpected end of file inside the data");
         return got;
     }
 
@@ -197,7 +196,7 @@ public final class FoundNeedle implements AutoCloseable {
      * {@link DiskFile#send}.
      */
     public long sendData(int socket, long dataOffset, long bytes) throws IOException {
-        if (dataOffset + bytes > bodyBytes) throw new IllegalArgumentException("beyond the data: " + dataOffset);
+        if (dataOffset + bytes > bodyBytes) throw new IllegalArgumentException("send at offset " + dataOffset + " extends past the data");
         return device.guarded(() -> file.data().send(socket, dataAt() + dataOffset, bytes));
     }
 
@@ -220,7 +219,7 @@ public final class FoundNeedle implements AutoCloseable {
 
     private void checkRoom(ByteBuffer target) {
         if (target.limit() < recordBytes()) {
-            throw new IllegalArgumentException("a buffer of " + target.limit() + " bytes for a record of " + recordBytes());
+            throw new IllegalArgumentException("buffer of " + target.limit() + " bytes is too small for a record of " + recordBytes() + " bytes");
         }
     }
 }

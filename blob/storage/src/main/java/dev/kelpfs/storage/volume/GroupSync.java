@@ -110,7 +110,7 @@ final class GroupSync {
             } catch (IOException broken) {
                 failed = broken;
             } catch (RuntimeException | Error unexpected) {
-                failed = new IOException("the sync broke off with " + unexpected, unexpected);
+                failed = new IOException("sync aborted by " + unexpected, unexpected);
             }
             end(ticker.since(start).toNanos(), failed);
         }

@@ -135,8 +135,7 @@ public final class PinnedFiles implements AutoCloseable {
                 // Offsets of deletions wrap around to 0 past the largest offset that a row can express.
                 || (deletion && isBodiless(keyBits, offset + IndexEntry.OFFSET_LIMIT_BYTES));
         if (!fits || (!deletion && IndexEntry.bodyBytes(entry) != 0)) {
-            throw new DamagedRecordException(generation.datPath, offset, "the index has " + (deletion ? "the deletion" : "an empty file")
-                    + " of key " + Long.toHexString(keyBits) + " there, the data something else");
+            throw new DamagedRecordException(generation.datPath, offset, "the index has " + (deletion ? "a deletion" : "an empty file") + " for key " + Long.toHexString(keyBits) + " at this offset, but the data file does not");
         }
         boolean contradicts = switch (EmptyRecord.of(start, generation.version)) {
             case LIVE_EMPTY -> deletion;
@@ -145,8 +144,7 @@ public final class PinnedFiles implements AutoCloseable {
         };
         if (contradicts) {
             throw new DamagedRecordException(generation.datPath, offset, "key " + Long.toHexString(keyBits)
-                    + (deletion ? " is deleted there by the index, an empty file by the data" : " is an empty file there by the index, "
-                    + "deleted by the data"));
+                    + (deletion ? " is deleted in the index but is an empty file in the data file" : " is an empty file in the index but is deleted in the data file"));
         }
     }
 

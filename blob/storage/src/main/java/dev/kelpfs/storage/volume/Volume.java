@@ -311,11 +311,11 @@ public final class Volume {
      */
     public void sync() throws IOException {
         FileGeneration generation = acquire();
-        if (generation == null) throw new IOException("volume " + id() + " was unmounted before its data were synced");
+        if (generation == null) throw new IOException("volume " + id() + " was unmounted before its data was synced");
         try {
             commit.await();
         } catch (IOException failed) {
-            disableWrites(ReadOnlyCause.SYNC_FAILED, "a sync of " + files.dat() + " failed: " + failed.getMessage());
+            disableWrites(ReadOnlyCause.SYNC_FAILED, "failed to sync " + files.dat() + ": " + failed.getMessage());
             throw failed;
         } finally {
             generation.release();
@@ -456,7 +456,7 @@ public final class Volume {
     void replace(FileGeneration next, VolumeCounters counters, long datEnd, long idxEnd) {
         FileGeneration before = current;
         if (before == null || !writeLock.isHeldByCurrentThread()) {
-            throw new IllegalStateException("the files of " + this + " can be replaced only by who has the write lock");
+            throw new IllegalStateException("replacing the files of " + this + " requires the write lock");
         }
         counters.seen(writer.counters().maxKey());
         writer = writer.continueWith(new AppendLog(next, datEnd, idxEnd, writer.log().lastEpochNanos()), counters);
@@ -481,7 +481,7 @@ public final class Volume {
         } catch (RuntimeException | Error unexpected) {
             if (writer.log().datEnd() != end) {
                 disableWrites(ReadOnlyCause.BROKEN_OFF,
-                        "a change broke off with " + unexpected + "; restart the server to have the volume read anew");
+                        "a write was aborted by " + unexpected + "; restart the server to reload the volume");
             }
             throw unexpected;
         }

@@ -42,7 +42,7 @@ final class VolumeHealth implements DeviceWatch {
     }
 
     void setBeingReplaced(boolean replaced) {
-        change(now -> replaced ? now.with(ReadOnlyCause.BEING_REPLACED, "a copy from another server is coming in its place")
+        change(now -> replaced ? now.with(ReadOnlyCause.BEING_REPLACED, "being replaced by a copy from another server")
                 : now.without(ReadOnlyCause.BEING_REPLACED));
     }
 
@@ -70,7 +70,7 @@ final class VolumeHealth implements DeviceWatch {
     public void deviceFailed() {
         int errors = deviceErrors.incrementAndGet();
         if (errors >= DEVICE_ERRORS_TOLERATED) {
-            disableWrites(ReadOnlyCause.DEVICE_ERRORS, dat + ": " + errors + " device errors in a row; check the disk");
+            disableWrites(ReadOnlyCause.DEVICE_ERRORS, dat + ": " + errors + " consecutive device errors; check the disk");
         }
     }
 
@@ -79,6 +79,6 @@ final class VolumeHealth implements DeviceWatch {
             if (state.has(cause)) return;
             state = state.with(cause, reason);
         }
-        LOG.error("volume {} is read-only now: {}", id, reason);
+        LOG.error("volume {} is now read-only: {}", id, reason);
     }
 }

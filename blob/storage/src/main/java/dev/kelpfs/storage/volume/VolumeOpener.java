@@ -89,7 +89,7 @@ public final class VolumeOpener {
         } else {
             created = open(context, files);
         }
-        return created.orElseThrow(() -> new IOException(files.dat() + " vanished while the volume was being created"));
+        return created.orElseThrow(() -> new IOException(files.dat() + " disappeared during volume creation"));
     }
 
     /**
@@ -98,7 +98,7 @@ public final class VolumeOpener {
      */
     public static Optional<String> describeFiles(Disk disk, VolumeFiles files) throws IOException {
         if (disk.exists(files.note())) return Optional.empty();
-        if (isUsed(disk, files.dat())) return Optional.of(files.dat() + " lies there; mount it, or move it away");
+        if (isUsed(disk, files.dat())) return Optional.of(files.dat() + " already exists; mount it or move it elsewhere");
         try {
             UnsupportedFormats.refuseRemains(disk, files.located(disk));
             return Optional.empty();
@@ -173,16 +173,16 @@ public final class VolumeOpener {
     private VolumeInfo readInfo() throws IOException {
         try {
             return VolumeInfoFile.read(disk, files.vif()).orElse(VolumeInfo.NONE);
-        } catch (DamagedVolumeInfoException damaged) {
+        } catch (DamagedVolumeInfoException corrupt) {
             // The damaged file may have said that the volume is read-only, so it stays read-only until an operator has
             // checked it.
-            damaged(String.valueOf(damaged.getMessage()));
+            damaged(String.valueOf(corrupt.getMessage()));
             return VolumeInfo.NONE;
         }
     }
 
     private void removeUnfinishedCopy() throws IOException {
-        LOG.warn("{}: a copy or deletion was interrupted ({}); the remaining files are deleted",
+        LOG.warn("{}: found an interrupted copy or deletion ({}); deleting the remaining files",
                 files.dat(), files.note());
         VolumeRemoval.removeAll(disk, files);
     }
@@ -192,10 +192,10 @@ public final class VolumeOpener {
             try {
                 return disk.open(files.dat(), Open.READ_WRITE);
             } catch (AccessDeniedException notWritable) {
-                LOG.debug("{} cannot be opened for writing", files.dat());
+                LOG.debug("cannot open {} for writing", files.dat());
             }
         }
-        readOnly = readOnly.with(ReadOnlyCause.UNWRITABLE, files.dat() + " is not writable for this process");
+        readOnly = readOnly.with(ReadOnlyCause.UNWRITABLE, files.dat() + " is not writable by this process");
         return disk.open(files.dat(), Open.READ);
     }
 
@@ -230,7 +230,7 @@ public final class VolumeOpener {
             boolean broken = empty || loaded.replay().hasHoles() || loaded.replay().lacksFirstRecords(firstRecordAt)
                     || check.isIndexDamaged();
             if (!broken || !writable) {
-                check.contradiction().ifPresent(problem -> damaged(files.dat() + " and " + files.idx() + " disagree: " + problem));
+                check.contradiction().ifPresent(problem -> damaged(files.dat() + " and " + files.idx() + " are inconsistent: " + problem));
                 return loaded;
             }
         } catch (IOException | RuntimeException | Error failed) {
@@ -238,23 +238,21 @@ public final class VolumeOpener {
             throw failed;
         }
         loaded.close();
-        rebuildIndex(dat, version, firstRecordAt, empty ? "empty" : "damaged");
+        rebuildIndex(dat, version, firstRecordAt, empty ? "empty" : "corrupt");
         return LoadedIndex.load(context.disk(), context.random(), files, version, datBytes, true);
     }
 
     private long firstRecordAt(long datBytes, Superblock superblock, RecordVersion version) {
         long firstRecord = superblock.firstRecordAt(version);
         if (firstRecord <= datBytes) return firstRecord;
-        damaged(files.dat() + ": the superblock says that " + superblock.extraBytes() + " bytes follow it, the file has "
-                + datBytes + " in all");
+        damaged(files.dat() + ": the superblock declares " + superblock.extraBytes() + " extra bytes, but the file is only " + datBytes + " bytes long");
         return Superblock.BYTES;
     }
 
     private RecordVersion version(DiskFile dat, Superblock superblock, VolumeInfo info) throws IOException {
         RecordVersion bySuperblock = superblock.version();
         if (info.version() == 0 || info.version() == bySuperblock.number()) return bySuperblock;
-        damaged(files.vif() + " says version " + info.version() + ", the superblock of " + files.dat() + " says "
-                + bySuperblock.number() + "; correct the file that is wrong");
+        damaged("version mismatch: " + files.vif() + " has version " + info.version() + ", but the superblock of " + files.dat() + " has version " + bySuperblock.number() + "; fix the incorrect file");
         Optional<RecordVersion> byInfo = RecordVersion.of(info.version());
         if (byInfo.isEmpty()) return bySuperblock;
         return new RecordVersionChoice(dat, files.dat()).between(byInfo.get(), bySuperblock, superblock);
@@ -274,8 +272,7 @@ public final class VolumeOpener {
             throws IOException {
         if (hasIndex || disk.exists(files.idx())) return;
         if (!writable) {
-            throw new RefusedVolumeException(files.idx() + " is missing and " + files.dat()
-                    + " is not writable; make it writable to have the index rebuilt");
+            throw new RefusedVolumeException(files.idx() + " is missing and " + files.dat() + " is not writable; make it writable so that the index can be rebuilt");
         }
         if (hasRecords) {
             rebuildIndex(dat, version, firstRecordAt, "missing");
@@ -285,13 +282,12 @@ public final class VolumeOpener {
     }
 
     private void rebuildIndex(DiskFile dat, RecordVersion version, long firstRecordAt, String reason) throws IOException {
-        LOG.warn("{} is {}; it is rebuilt from the data file", files.idx(), reason);
+        LOG.warn("{} is {}; rebuilding it from the data file", files.idx(), reason);
         try {
             Optional<String> damage = IndexRebuild.run(disk, files, dat, version, firstRecordAt);
             damage.ifPresent(problem -> damaged(files.dat() + ": " + problem));
         } catch (DiskFullException full) {
-            throw new RefusedVolumeException(files.idx() + " is " + reason + ", and its disk has no room for one made from the data "
-                    + "file; free some space there, then restart the server or mount the volume");
+            throw new RefusedVolumeException(files.idx() + " is " + reason + " and there is not enough disk space to rebuild it;" + " free up space, then restart the server or mount the volume");
         }
     }
 
@@ -333,7 +329,7 @@ public final class VolumeOpener {
         if (!isKnown) return modified;
         try {
             return Math.min(modified, AppendTimes.timeAt(generation, replay.lastFileEntry()) / EpochNanos.PER_SECOND);
-        } catch (IOException damaged) {
+        } catch (IOException corrupt) {
             return modified;
         }
     }
@@ -342,7 +338,7 @@ public final class VolumeOpener {
         try {
             VolumeInfoFile.write(disk, files.vif(), info);
         } catch (IOException failed) {
-            LOG.warn("{} is missing and could not be written: {}", files.vif(), failed.getMessage());
+            LOG.warn("failed to recreate missing {}: {}", files.vif(), failed.getMessage());
         }
     }
 
@@ -353,8 +349,7 @@ public final class VolumeOpener {
                     .run(from, datBytes, lastEpochNanos);
         } catch (IOException failed) {
             // The readable part is served all the same, because torn tails are common on a full disk.
-            damaged(files.dat() + ": what a crash left after " + from + " could not be repaired (" + failed.getMessage()
-                    + "); free some space or check the disk, then restart the server");
+            damaged(files.dat() + ": failed to repair the torn tail after offset " + from + " (" + failed.getMessage() + "); free up space or check the disk, then restart the server");
             return roundUp(generation.dat.size());
         }
     }
@@ -362,8 +357,7 @@ public final class VolumeOpener {
     /** Checks the record that ends last; returns its time. */
     private long check(FileGeneration generation, IndexReplay replay) throws IOException {
         if (replay.reachesBeyond()) {
-            damaged(files.dat() + " at " + IndexEntry.offset(replay.beyondEntry()) + ": the record of key "
-                    + Long.toHexString(replay.beyondKey()) + " ends past the end of the file");
+            damaged(files.dat() + " at " + IndexEntry.offset(replay.beyondEntry()) + ": the record for key " + Long.toHexString(replay.beyondKey()) + " extends past the end of the file");
         }
         if (!replay.namesRecords()) return 0;
         long offset = replay.lastOffset();
@@ -372,15 +366,14 @@ public final class VolumeOpener {
             return RecordReader.verify(generation.dat, files.dat(), generation.version, offset, replay.lastKey(), bodyBytes)
                     .appendEpochNanos();
         } catch (DamagedRecordException damage) {
-            damaged("the last record that the index names, of key " + Long.toHexString(replay.lastKey()) + ", is damaged: "
-                    + damage.getMessage());
+            damaged("the last indexed record (key " + Long.toHexString(replay.lastKey()) + ") is corrupt: " + damage.getMessage());
             return 0;
         }
     }
 
     private void damaged(String problem) {
         if (readOnly.has(ReadOnlyCause.DAMAGED)) return;
-        LOG.error("{} opens read-only: {}", files.dat(), problem);
+        LOG.error("opening {} read-only: {}", files.dat(), problem);
         readOnly = readOnly.with(ReadOnlyCause.DAMAGED, problem);
     }
 

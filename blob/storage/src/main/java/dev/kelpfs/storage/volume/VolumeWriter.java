@@ -150,7 +150,7 @@ final class VolumeWriter {
         long offset = log.datEnd();
         // This applies to empty records too: their row would point to another record.
         if (offset >= IndexEntry.OFFSET_LIMIT_BYTES) {
-            return new AppendResult.VolumeFull("the volume has reached " + offset + " bytes, the most its index can express");
+            return new AppendResult.VolumeFull("the volume has reached " + offset + " bytes, the maximum that its index can address");
         }
         long entry = IndexEntry.of(offset, bodyBytes);
         try {

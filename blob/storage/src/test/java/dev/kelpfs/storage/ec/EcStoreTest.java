@@ -63,7 +63,7 @@ class EcStoreTest {
 
     private static ShardSource local(EcVolume volume) {
         return (shard, offset, target) -> {
-            if (!volume.readShard(shard, offset, target)) throw new IOException("shard " + shard + " is not here");
+            if (!volume.readShard(shard, offset, target)) throw new IOException("shard " + shard + " is not local");
         };
     }
 
@@ -127,7 +127,7 @@ class EcStoreTest {
             for (int number : ShardBits.numbers(lost)) volumes.disk.delete(shard(number));
             assertThat(coded.store.rebuild(SEVEN, false, () -> false)).isEqualTo(lost);
             for (int number : ShardBits.numbers(lost)) {
-                assertThat(volumes.bytes(shard(number))).as("shard %d of those lost, %x", number, lost).isEqualTo(before.get(number));
+                assertThat(volumes.bytes(shard(number))).as("shard %d, lost mask %x", number, lost).isEqualTo(before.get(number));
             }
         }
     }
@@ -163,7 +163,7 @@ class EcStoreTest {
         }
 
         for (int number = 0; number < 5; number++) volumes.disk.delete(shard(number));
-        assertThatThrownBy(() -> coded.store.rebuild(SEVEN, false, () -> false)).hasMessageContaining("9 good shards, 10 are needed");
+        assertThatThrownBy(() -> coded.store.rebuild(SEVEN, false, () -> false)).hasMessageContaining("only 9 intact shards, but a rebuild needs 10");
         assertThat(volumes.disk.list(DATA)).noneMatch(name -> name.endsWith(".tmp"));
     }
 
@@ -224,7 +224,7 @@ class EcStoreTest {
 
         again.remove(SEVEN, 0x1555);
         assertThat(again.volume(SEVEN.id()).orElseThrow().shardBits()).isEqualTo(0x2aaa);
-        assertThat(volumes.disk.exists(DATA.resolve("7.ecx"))).as("the index of the shards on the other disk").isTrue();
+        assertThat(volumes.disk.exists(DATA.resolve("7.ecx"))).as("the shards on the other disk still need the index").isTrue();
         again.remove(SEVEN, -1);
         assertThat(again.volume(SEVEN.id())).isEmpty();
         assertThat(volumes.disk.list(DATA)).isEmpty();

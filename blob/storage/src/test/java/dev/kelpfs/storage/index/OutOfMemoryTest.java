@@ -68,7 +68,7 @@ class OutOfMemoryTest {
     private static void isLike(Map<Long, Long> model, NeedleIndex index) {
         assertThat(index.count()).isEqualTo(model.size());
         for (var each : model.entrySet()) {
-            if (index.find(each.getKey()) != each.getValue()) throw new AssertionError("key " + each.getKey() + " is lost");
+            if (index.find(each.getKey()) != each.getValue()) throw new AssertionError("key " + each.getKey() + " is missing");
         }
         Map<Long, Long> visited = new HashMap<>();
         index.forEach(visited::put);

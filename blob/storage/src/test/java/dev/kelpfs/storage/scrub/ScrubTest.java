@@ -129,7 +129,7 @@ class ScrubTest {
                 boolean flags = body > 0 && at == 16 + body - 1;
                 if (flags || body == 0 && at >= 16) continue;
                 flip(FILES.dat(), record + at, 1);
-                assertThat(scrub(ScrubDepth.RECORDS).problems()).as("byte %d of the record of row %d", at, row).isPositive();
+                assertThat(scrub(ScrubDepth.RECORDS).problems()).as("byte %d of the record for row %d", at, row).isPositive();
                 flip(FILES.dat(), record + at, 1);
             }
         }
@@ -149,7 +149,7 @@ class ScrubTest {
         volume = VolumeOpener.open(context, FILES).orElseThrow();
         assertThat(volume.find(new NeedleKey(1))).isInstanceOf(FindResult.Missing.class);
         assertThat(scrub(ScrubDepth.RECORDS).details()).singleElement().asString()
-                .contains("/data/7.dat at 8: a whole record of key 1 ", "no row of the index leads to it", "weed fix");
+                .contains("/data/7.dat at offset 8: found a complete record for key 1 ", "no index row points to it", "weed fix");
     }
 
     @Test
@@ -158,7 +158,7 @@ class ScrubTest {
         flip(FILES.dat(), 8 + 48 + 25, 1);
         assertThat(scrub(ScrubDepth.RECORDS).details()).hasSize(2)
                 .anySatisfy(live -> assertThat(live).contains("/data/7.dat at 8: ", "key 1 ").doesNotContain("vacuum"))
-                .anySatisfy(dead -> assertThat(dead).contains("/data/7.dat at 56: ", "key 2 ", "a vacuum leaves it out"));
+                .anySatisfy(dead -> assertThat(dead).contains("/data/7.dat at 56: ", "key 2 ", "the next vacuum will drop it"));
     }
 
     @ParameterizedTest
@@ -185,9 +185,9 @@ class ScrubTest {
         assertThat(scrub(ScrubDepth.INDEX).details()).anyMatch(detail -> detail.contains("overlap"));
         flip(FILES.idx(), IndexRow.BYTES + 11, 0xf);
         flip(FILES.idx(), IndexRow.BYTES + 12, 1);
-        assertThat(scrub(ScrubDepth.INDEX).details()).anyMatch(detail -> detail.contains("ends past the end of the data"));
+        assertThat(scrub(ScrubDepth.INDEX).details()).anyMatch(detail -> detail.contains("extends past the end of the data"));
         flip(FILES.idx(), IndexRow.BYTES + 12, 0x80);
-        assertThat(scrub(ScrubDepth.INDEX).details()).anyMatch(detail -> detail.contains("none that anybody writes"));
+        assertThat(scrub(ScrubDepth.INDEX).details()).anyMatch(detail -> detail.contains("invalid row for key"));
     }
 
     /** Makes all kinds of changes to the volume during the pauses of the scrub. */
@@ -214,7 +214,7 @@ class ScrubTest {
         long bytes = volume.numbers().datBytes();
         assertThat(slow.run(volume, ScrubDepth.RECORDS, 100, () -> false)).isEqualTo(new Scrubbed(8, 0, List.of(), List.of()));
         assertThat(rests.get()).isGreaterThan(3);
-        assertThat(nanos.get()).as("100 bytes a second").isGreaterThan((bytes - 50) * 10_000_000);
+        assertThat(nanos.get()).as("100 bytes per second").isGreaterThan((bytes - 50) * 10_000_000);
         assertThat(scrub(ScrubDepth.RECORDS).problems()).isZero();
     }
 

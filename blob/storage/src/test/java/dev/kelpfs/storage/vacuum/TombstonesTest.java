@@ -84,7 +84,7 @@ class TombstonesTest {
         assertThat(opened.numbers().revision()).isEqualTo(2);
         assertThat(tombstones(opened)).isEmpty();
         vacuum(opened);
-        assertThat(tombstones(opened)).as("nobody knows what the other program has removed").isEmpty();
+        assertThat(tombstones(opened)).as("it is unknown what the foreign vacuum removed").isEmpty();
         assertThat(disk.exists(FILES.tombstones())).isFalse();
     }
 
@@ -94,7 +94,7 @@ class TombstonesTest {
         put(volume, 1, CONTENT);
         vacuum(volume);
         put(volume, 2, CONTENT);
-        assertThat(tombstones(volume)).as("data may follow").isPresent();
+        assertThat(tombstones(volume)).as("later appends are allowed").isPresent();
         byte[] dat = bytes(disk, FILES.dat());
         dat[12]++;
         write(disk, FILES.dat(), dat);

@@ -89,7 +89,7 @@ final class VacuumBench {
     static void put(Volume volume, long key, byte[] data) throws IOException {
         AppendResult result = volume.append(draft(key, data), Durability.PROCESS_DEATH);
         if (!(result instanceof AppendResult.Stored) && !(result instanceof AppendResult.Unchanged)) {
-            throw new AssertionError("storing key " + key + " ended in " + result);
+            throw new AssertionError("storing key " + key + " returned " + result);
         }
     }
 
@@ -116,7 +116,7 @@ final class VacuumBench {
     /** Compacts and commits. */
     static CommitResult vacuum(Volume volume) throws IOException {
         CompactResult compacted = VACUUM.compact(volume, CompactOptions.DEFAULT, NOBODY);
-        if (!(compacted instanceof CompactResult.Compacted)) throw new AssertionError("compacting ended in " + compacted);
+        if (!(compacted instanceof CompactResult.Compacted)) throw new AssertionError("compaction returned " + compacted);
         return VACUUM.commit(volume);
     }
 
@@ -141,7 +141,7 @@ final class VacuumBench {
         for (String suffix : List.of(".dat", ".idx", ".vif")) {
             String name = "/fixtures/storage/" + set + "/" + base + suffix;
             try (InputStream in = VacuumBench.class.getResourceAsStream(name)) {
-                if (in == null) throw new IllegalStateException("the fixture " + name + " is missing");
+                if (in == null) throw new IllegalStateException("missing fixture " + name);
                 write(disk, DATA.resolve(base + suffix), in.readAllBytes());
             }
         }

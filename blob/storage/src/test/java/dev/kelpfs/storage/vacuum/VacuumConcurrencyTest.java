@@ -104,7 +104,7 @@ class VacuumConcurrencyTest {
             stop.set(true);
             for (Thread thread : threads) thread.join();
             if (failure.get() != null) throw new AssertionError("seed " + seed, failure.get());
-            System.out.println(committed + " vacuums beside " + writes + " writes and " + reads + " reads");
+            System.out.println(committed + " vacuums concurrent with " + writes + " writes and " + reads + " reads");
             assertThat(volume.numbers().revision()).isEqualTo(vacuums);
             assertThat(volume.readOnly().reasons()).isEmpty();
             checkAll(volume);
@@ -182,7 +182,7 @@ class VacuumConcurrencyTest {
         FindResult found = volume.find(key(slot));
         if (!(found instanceof FindResult.Hit hit)) {
             assertThat(found).isNotInstanceOf(FindResult.Unmounted.class);
-            assertThat(least <= 0 || begun[slot].get() > least).as("key %d is lost, it held %d", slot, least).isTrue();
+            assertThat(least <= 0 || begun[slot].get() > least).as("key %d is missing; it had version %d", slot, least).isTrue();
             return;
         }
         try (hit) {

@@ -177,12 +177,12 @@ class VacuumCrashTest {
                     String description = "crash in call " + crash + " after " + bytes + " bytes";
                     MemoryDisk left = run.disk.afterProcessDeath();
                     run.check(left, files, description, false);
-                    run.check(left, files, description + ", opened again", false);
+                    run.check(left, files, description + ", reopened", false);
                     states.incrementAndGet();
                 }
             }
         });
-        System.out.println("states after the death of the process: " + states);
+        System.out.println("states after a process crash: " + states);
         assertThat(states.get()).isGreaterThan(100 * done);
     }
 
@@ -203,7 +203,7 @@ class VacuumCrashTest {
                 } while (more && ++walked < 24);
                 SplittableRandom random = seed.derive(crash).random();
                 for (int i = 0; more && i < 24; i++) {
-                    powerLoss(run, files, PowerLossChoices.random(random), "crash in call " + crash + ", drawn loss " + i);
+                    powerLoss(run, files, PowerLossChoices.random(random), "crash in call " + crash + ", random loss " + i);
                     states.incrementAndGet();
                 }
             }
@@ -216,7 +216,7 @@ class VacuumCrashTest {
         MemoryDisk left = run.disk.afterPowerLoss(losses);
         try {
             run.check(left, files, description, true);
-            run.check(left, files, description + ", opened again", true);
+            run.check(left, files, description + ", reopened", true);
         } catch (AssertionError | IOException failed) {
             throw new AssertionError(description + " left " + left.snapshot().keySet(), failed);
         }

@@ -185,7 +185,7 @@ class VacuumPiecewiseReadTest {
         long start = System.nanoTime();
         while ((volume.numbers().revision() - revision & 0xffff) > 0x7fff) {
             if (stop.get()) return false;
-            if (System.nanoTime() - start > LIMIT_NANOS) throw new AssertionError("no vacuum was committed in a minute");
+            if (System.nanoTime() - start > LIMIT_NANOS) throw new AssertionError("no vacuum was committed within a minute");
             // Leaves the processors to the vacuum.
             LockSupport.parkNanos(100_000);
         }

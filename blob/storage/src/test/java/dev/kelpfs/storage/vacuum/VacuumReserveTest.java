@@ -123,12 +123,12 @@ class VacuumReserveTest {
             takeAllBut(memory, 64_000); // for the index
         });
         assertThat(compacted).isInstanceOf(CompactResult.Compacted.class);
-        assertThat(times[0]).as("others came while it was copying").isGreaterThan(1);
+        assertThat(times[0]).as("other writers used space during the copy").isGreaterThan(1);
         assertThat(VACUUM.commit(volume)).isInstanceOf(CommitResult.Committed.class);
         for (int key = 1; key <= KEYS; key++) assertThat(get(volume, key)).hasValue(data(key));
         memory.delete(OTHERS);
         long used = 8_000_000 - memory.space(VacuumBench.DATA).freeBytes();
-        assertThat(used).as("the old file's room is free again").isLessThan(KEYS * (DATA_BYTES + 100) + 2_000);
+        assertThat(used).as("the old file's space is reclaimed").isLessThan(KEYS * (DATA_BYTES + 100) + 2_000);
     }
 
     private static void takeAllBut(Disk disk, long bytes) {

@@ -242,7 +242,7 @@ class VacuumStatesTest {
         byte[] data = new byte[1000];
         for (int key = 1; key <= 30; key++) put(volume, key, data);
         assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NOBODY))
-                .isInstanceOfSatisfying(CompactResult.NoSpace.class, none -> assertThat(none.detail()).contains("bytes free"));
+                .isInstanceOfSatisfying(CompactResult.NoSpace.class, none -> assertThat(none.detail()).contains("free bytes"));
         assertThat(small.list(VacuumBench.DATA)).containsExactly("7.dat", "7.idx", "7.vif");
         assertThat(VACUUM.compact(filled(disk), CompactOptions.DEFAULT.preallocating(2L << 30), NOBODY))
                 .isInstanceOf(CompactResult.NoSpace.class);
@@ -286,9 +286,9 @@ class VacuumStatesTest {
         clock.seconds.addAndGet(3599);
         assertThat(copied(volume)).isEqualTo(4);
         clock.seconds.addAndGet(2);
-        assertThat(copied(volume)).as("1 and 3 are over").isEqualTo(2);
+        assertThat(copied(volume)).as("1 and 3 have expired").isEqualTo(2);
         clock.seconds.addAndGet(3600);
-        assertThat(copied(volume)).as("4 counts from its modification").isEqualTo(1);
+        assertThat(copied(volume)).as("the TTL of 4 starts at its modification time").isEqualTo(1);
         clock.seconds.addAndGet(3600);
         assertThat(copied(volume)).isZero();
         vacuum(volume);
@@ -376,7 +376,7 @@ class VacuumStatesTest {
             public boolean isCancelled() {
                 inside.countDown();
                 try {
-                    if (!goOn.await(60, TimeUnit.SECONDS)) throw new IllegalStateException("nobody let the vacuum go on");
+                    if (!goOn.await(60, TimeUnit.SECONDS)) throw new IllegalStateException("timed out waiting to resume the vacuum");
                 } catch (InterruptedException stop) {
                     throw new IllegalStateException(stop);
                 }

@@ -58,7 +58,7 @@ class CrashEnumerationTest {
                 }
             }
         });
-        counted("after the death of the process", done, 300, 60_000);
+        counted("after a process crash", done, 300, 60_000);
     }
 
     // Every number of bytes if the record is small, as nearly all are here.
@@ -138,7 +138,7 @@ class CrashEnumerationTest {
                     if (!repairing.hasCrashed()) throw died;
                 }
                 for (int i = 0; i < 8; i++) {
-                    String description = "crash " + crash + " in the repair, loss " + i + " of " + state;
+                    String description = "crash " + crash + " during recovery, loss " + i + " of " + state;
                     if (powerLoss) run.checkPowerLoss(repairing.afterPowerLoss(PowerLossChoices.random(random)), description);
                     else run.checkProcessDeath(repairing.afterProcessDeath(), description);
                     states.incrementAndGet();
@@ -148,7 +148,7 @@ class CrashEnumerationTest {
             }
             assertThat(Arrays.copyOf(dat, 8)).isEqualTo(Arrays.copyOf(Volumes.bytes(left, script.files().dat()), 8));
         });
-        counted("after a crash in a repair", done, 1_500, 20_000);
+        counted("after a crash during recovery", done, 1_500, 20_000);
     }
 
     private static MemoryDisk copy(MemoryDisk disk) throws IOException {
@@ -164,7 +164,7 @@ class CrashEnumerationTest {
             CrashRun run = CrashRun.of(script, FaultPlan.crashAt(random.nextInt(1, calls + 2), random.nextInt(40)));
             for (int i = 0; i < 40; i++) powerLoss(run, PowerLossChoices.random(random), "loss " + i);
         });
-        counted("after a power loss, drawn", done, 1_000, 40_000);
+        counted("after a power loss, sampled", done, 1_000, 40_000);
     }
 
     /** With such a disk only two things are certain: no wrong bytes are returned, and the volume opens. */
@@ -192,7 +192,7 @@ class CrashEnumerationTest {
                 states.incrementAndGet();
             }
         });
-        counted("after syncs that lied", done, 500, 10_000);
+        counted("after ignored syncs", done, 500, 10_000);
     }
 
     @Test
@@ -229,7 +229,7 @@ class CrashEnumerationTest {
                 if (!disk.hasCrashed()) return;
             }
         });
-        counted("after a crash in a creation or a removal", done, 20, 3_000);
+        counted("after a crash during creation or removal", done, 20, 3_000);
     }
 
     private static Optional<byte[]> content(MemoryDisk disk) throws IOException {
@@ -264,7 +264,7 @@ class CrashEnumerationTest {
     }
 
     private void counted(String description, long rounds, long wanted, long least) {
-        System.out.println(states + " states " + description + ", each as it may be");
+        System.out.println(states + " states " + description + ", all valid");
         if (rounds >= wanted / 10) assertThat(states.get()).isGreaterThanOrEqualTo(least * rounds / wanted / 2);
     }
 }

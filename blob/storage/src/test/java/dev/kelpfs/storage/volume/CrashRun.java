@@ -131,7 +131,7 @@ final class CrashRun {
         assertThat(Volumes.put(opened, 99, 1, new byte[] {1})).as(description).isInstanceOf(AppendResult.Stored.class);
         opened.unmount(true);
         opened = Volumes.open(left, script.files());
-        check(opened, description + ", opened again", false);
+        check(opened, description + ", reopened", false);
         assertThat(Volumes.get(opened, 99)).as(description).hasValue(new byte[] {1});
         ScrubResult.Scrubbed scrubbed = (ScrubResult.Scrubbed) SCRUB.run(opened, ScrubDepth.RECORDS, 0, () -> false);
         assertThat(scrubbed.details()).as(description).isEmpty();
@@ -151,7 +151,7 @@ final class CrashRun {
         }
         opened.unmount(false);
         opened = Volumes.open(left, script.files());
-        check(opened, description + ", opened again", true);
+        check(opened, description + ", reopened", true);
         if (writable) assertThat(Volumes.get(opened, 99)).as(description).hasValue(new byte[] {1});
         opened.unmount(false);
         List<String> names = new ArrayList<>(left.list(Volumes.DATA));

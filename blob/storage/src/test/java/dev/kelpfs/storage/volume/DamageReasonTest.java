@@ -42,7 +42,7 @@ class DamageReasonTest {
         String reason = volume.readOnly().writeRefusal().orElseThrow();
         assertThat(Volumes.put(volume, 99, 1, new byte[] {1})).isEqualTo(new AppendResult.ReadOnly(reason));
         volume.unmount(false);
-        assertThat(Volumes.bytes(disk, Volumes.FILES.dat())).as("nothing is cut").isEqualTo(bad);
+        assertThat(Volumes.bytes(disk, Volumes.FILES.dat())).as("nothing is truncated").isEqualTo(bad);
         return reason;
     }
 
@@ -63,9 +63,9 @@ class DamageReasonTest {
             int offset = offsetOf(row);
             String key = Integer.toHexString(0x1a + row);
             assertThat(reasonAfter(offset + KEY_AT + 7, 0x40)).as("row %d", row)
-                    .contains("/data/7.dat", "/data/7.idx", "at " + offset + " lies a record of key", "the index has key " + key + " ");
+                    .contains("/data/7.dat", "/data/7.idx", "the record at offset " + offset + " has key", "the index has key " + key + ";");
             assertThat(reasonAfter(offset + BODY_BYTES_AT + 3, 1)).as("row %d", row)
-                    .contains("/data/7.dat", "/data/7.idx", "at " + offset + " lies a record of key " + key, "the index has key " + key);
+                    .contains("/data/7.dat", "/data/7.idx", "the record at offset " + offset + " has key " + key, "the index has key " + key);
         }
     }
 }

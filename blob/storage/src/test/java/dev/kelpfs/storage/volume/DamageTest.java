@@ -113,7 +113,7 @@ class DamageTest {
             }
         }
         for (int length = 0; length < vif.length; length++) {
-            check(".vif cut to " + length, dat, idx, Arrays.copyOf(vif, length), 0);
+            check(".vif truncated to " + length, dat, idx, Arrays.copyOf(vif, length), 0);
         }
         assertThat(states).isGreaterThan(9 * 180);
     }
@@ -123,7 +123,7 @@ class DamageTest {
     void everyTruncationOfTheIndexIsRepaired(RecordVersion version) throws IOException {
         writeVolume(version);
         for (int length = 0; length < idx.length; length++) {
-            check(".idx cut to " + length, dat, Arrays.copyOf(idx, length), vif, 0);
+            check(".idx truncated to " + length, dat, Arrays.copyOf(idx, length), vif, 0);
         }
     }
 
@@ -190,7 +190,7 @@ class DamageTest {
         boolean writable = volume.readOnly().isWritable();
         volume.unmount(false);
         volume = Volumes.open(disk);
-        contents(volume, description + ", opened again", mayFail);
+        contents(volume, description + ", reopened", mayFail);
         if (writable) assertThat(Volumes.get(volume, NEW_KEY)).as(description).hasValue(bytes("new"));
         volume.unmount(false);
         for (Path path : disk.snapshot().keySet()) assertThat(path.toString()).as(description).startsWith("/data/7.");
@@ -201,7 +201,7 @@ class DamageTest {
         for (var each : histories.entrySet()) {
             try {
                 Optional<byte[]> found = allowed(volume, each.getKey(), description);
-                assertThat(same(found, each.getValue().getLast())).as("%s: key %d is other than newest", description, each.getKey())
+                assertThat(same(found, each.getValue().getLast())).as("%s: key %d does not have its latest content", description, each.getKey())
                         .isTrue();
             } catch (DamagedRecordException noticed) {
                 assertThat(noticed.getMessage()).as(description).contains("/data/7.dat at ");

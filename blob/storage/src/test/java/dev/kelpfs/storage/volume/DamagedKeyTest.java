@@ -121,7 +121,7 @@ class DamagedKeyTest {
             if (missed) {
                 assertThat(fixed).as(description).isInstanceOfSatisfying(IndexFix.Result.Damaged.class, result ->
                         assertThat(result.findings().told()).as(description)
-                                .anyMatch(told -> told.contains("at " + offset(row)) && told.contains("key " + key)));
+                                .anyMatch(told -> told.contains("at offset " + offset(row)) && told.contains("key " + key)));
             }
             fix(disk, true);
             check(disk, lost, description + ", fixed");

@@ -72,7 +72,7 @@ class DamagedMarkTest {
         }
         assertThat(refused).isLessThan(20);
         for (int length = 1; length < marked.length; length++) {
-            assertThat(opened(Arrays.copyOf(marked, length)).isWritable()).as("cut to %d", length).isFalse();
+            assertThat(opened(Arrays.copyOf(marked, length)).isWritable()).as("truncated to %d", length).isFalse();
         }
     }
 
@@ -81,7 +81,7 @@ class DamagedMarkTest {
         ReadOnlyState state = opened(VolumeInfoFile.format(VolumeInfo.fresh(RecordVersion.V3, 0))
                 .replace("\"readOnly\": false", "\"readOnlx\": true"));
         assertThat(state.reasons()).containsOnlyKeys(ReadOnlyCause.DAMAGED);
-        assertThat(state.writeRefusal().orElseThrow()).contains("/data/7.vif", "readOnlx", "unknown", "readOnly are missing");
+        assertThat(state.writeRefusal().orElseThrow()).contains("/data/7.vif", "readOnlx", "unknown", "missing fields readOnly");
     }
 
     /** Files of older and newer releases of SeaweedFS, with fewer, more or renamed members. */

@@ -66,7 +66,7 @@ class DataTruncationTest {
             // The content of the padding does not matter.
             long end = offset + version.recordBytes(bodyBytes) - version.paddingBytes(Math.max(0, bodyBytes));
             places.put(key, new Place(offset, end, bodyBytes != IndexEntry.DELETED_BODY_BYTES));
-            names.add("at " + offset + ": the record of key " + Long.toHexString(key) + " ends past the end of the file");
+            names.add("at " + offset + ": the record for key " + Long.toHexString(key) + " extends past the end of the file");
         }
     }
 
@@ -95,7 +95,7 @@ class DataTruncationTest {
         writeVolume(version);
         int last = (int) places.get(5L).end();
         for (int length = Superblock.BYTES; length < last; length++) {
-            String description = ".dat cut to " + length;
+            String description = ".dat truncated to " + length;
             MemoryDisk disk = truncateTo(length);
             Volume volume = Volumes.open(disk);
             assertThat(volume.readOnly().reasons()).as(description).containsOnlyKeys(ReadOnlyCause.DAMAGED);
@@ -124,7 +124,7 @@ class DataTruncationTest {
         writeVolume(version);
         int last = (int) places.get(5L).end();
         for (int length = Superblock.BYTES; length < last; length++) {
-            String description = ".dat cut to " + length;
+            String description = ".dat truncated to " + length;
             MemoryDisk disk = truncateTo(length);
             Volume volume = Volumes.open(disk);
             CompactOptions dropping = CompactOptions.DEFAULT.droppingUnreadable();
@@ -149,7 +149,7 @@ class DataTruncationTest {
     void missingPaddingIsPutBack(RecordVersion version) throws IOException {
         writeVolume(version);
         for (int length = (int) places.get(5L).end(); length < dat.length; length++) {
-            String description = ".dat cut to " + length;
+            String description = ".dat truncated to " + length;
             MemoryDisk disk = truncateTo(length);
             Volume volume = Volumes.open(disk);
             assertThat(volume.readOnly().reasons()).as(description).isEmpty();
@@ -169,7 +169,7 @@ class DataTruncationTest {
         for (int length = 0; length < Superblock.BYTES; length++) {
             MemoryDisk disk = truncateTo(length);
             assertThatThrownBy(() -> Volumes.open(disk)).isInstanceOf(RefusedVolumeException.class)
-                    .hasMessageContaining("/data/7.dat").hasMessageContaining("no superblock");
+                    .hasMessageContaining("/data/7.dat").hasMessageContaining("too short for a superblock");
             assertThat(Volumes.bytes(disk, Volumes.FILES.dat())).hasSize(length);
             assertThat(Volumes.bytes(disk, Volumes.FILES.idx())).isEqualTo(idx);
         }
@@ -191,7 +191,7 @@ class DataTruncationTest {
             String message = description + ", key " + key;
             if (place.live() && place.end() > length) {
                 assertThatThrownBy(() -> Volumes.get(volume, key)).as(message).isInstanceOf(DamagedRecordException.class)
-                        .hasMessageContaining("/data/7.dat at " + place.offset()).hasMessageContaining("the file ends");
+                        .hasMessageContaining("/data/7.dat at " + place.offset()).hasMessageContaining("unexpected end of file");
             } else {
                 assertSame(Volumes.get(volume, key), newest.get(key), message);
             }

@@ -60,8 +60,7 @@ class EngineAgainstMapTest {
     @Test
     void agreesWithAMap() {
         long done = SeededRounds.run("engine against a map", SEQUENCES, seed -> new Run(seed.random()).go());
-        System.out.println(faults + " calls failed, " + fullDisks + " times the disk was full, " + permanentFailures
-                + " volumes became read-only by it, " + vacuums + " vacuums");
+        System.out.println(faults + " failed calls, " + fullDisks + " disk-full errors, " + permanentFailures + " volumes turned read-only, " + vacuums + " vacuums");
         if (done < SEQUENCES / 10) return;
         assertThat(faults.get()).isGreaterThan(done);
         assertThat(fullDisks.get()).isGreaterThan(done / 10);
@@ -313,7 +312,7 @@ class EngineAgainstMapTest {
             for (Map.Entry<Long, Value> file : model.entrySet()) {
                 expected ^= VolumeDigest.ofFile(file.getKey(), NeedleChecksum.of(ByteBuffer.wrap(file.getValue().data())));
             }
-            if (known.getAsLong() != expected) throw new AssertionError("the data hash is wrong for the keys " + model.keySet());
+            if (known.getAsLong() != expected) throw new AssertionError("wrong data hash for keys " + model.keySet());
             dataHashes.incrementAndGet();
         }
 

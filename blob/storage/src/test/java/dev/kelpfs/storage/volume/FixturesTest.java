@@ -210,7 +210,7 @@ class FixturesTest {
 
     private static byte[] resource(String name) {
         try (InputStream in = FixturesTest.class.getResourceAsStream(ROOT + name)) {
-            if (in == null) throw new IllegalStateException("the fixture " + name + " is missing");
+            if (in == null) throw new IllegalStateException("missing fixture " + name);
             return in.readAllBytes();
         } catch (IOException failed) {
             throw new IllegalStateException(failed);

@@ -112,7 +112,7 @@ class IndexFixTest {
         records.clear();
         try (VolumeScan scan = VolumeScan.open(disk, Volumes.random(), Volumes.FILES)) {
             scan.walk(record -> records.add(record.key().toString()));
-            assertThat(scan.warnings()).singleElement().asString().contains("in no row of the index", "weed fix");
+            assertThat(scan.warnings()).singleElement().asString().contains("are not indexed", "weed fix");
         }
         assertThat(records).containsExactly("1", "2");
         assertThat(Volumes.bytes(disk, Volumes.FILES.idx())).hasSize(2 * 16);

@@ -54,11 +54,11 @@ class LargeOffsetsTest {
         assertThat(isRecognised(files)).isTrue();
         assertThatThrownBy(() -> VolumeOpener.open(Volumes.context(disk), files)).isInstanceOf(RefusedVolumeException.class)
                 .hasMessageContaining(files.idx().toString())
-                .hasMessageContaining("offsets of 5 bytes (large-disk build)")
-                .hasMessageContaining("this server reads offsets of 4")
-                .hasMessageContaining("serve it with the server that wrote it");
+                .hasMessageContaining("5-byte offsets (large-disk build)")
+                .hasMessageContaining("this server supports only 4-byte offsets")
+                .hasMessageContaining("serve the volume with the server that wrote it");
         assertThat(Volumes.bytes(disk, files.idx())).isEqualTo(ROW);
-        assertThat(disk.exists(files.vif())).as("nothing is written beside it").isFalse();
+        assertThat(disk.exists(files.vif())).as("no other file is written").isFalse();
     }
 
     @Test

@@ -91,7 +91,7 @@ class LargeWriteCrashTest {
             CrashRun run = CrashRun.of(script, FaultPlan.crashAt(random.nextInt(1, calls + 2), random.nextInt(20_000)));
             for (int i = 0; i < 40; i++) powerLoss(run, PowerLossChoices.random(random), "loss " + i);
         });
-        counted("after a power loss in large writes, drawn", done, 300, 10_000);
+        counted("after a power loss in large writes, sampled", done, 300, 10_000);
     }
 
     private void powerLoss(CrashRun run, PowerLossChoices losses, String description) throws IOException {
@@ -100,7 +100,7 @@ class LargeWriteCrashTest {
         try {
             run.checkPowerLoss(left, description);
         } catch (AssertionError | IOException failed) {
-            throw new AssertionError(description + ", left the rows " + HexFormat.of().formatHex(idx) + " of " + run.script, failed);
+            throw new AssertionError(description + ", left rows " + HexFormat.of().formatHex(idx) + " for " + run.script, failed);
         }
         states.incrementAndGet();
     }
@@ -237,7 +237,7 @@ class LargeWriteCrashTest {
                 if (!starting.hasCrashed()) break;
             }
         }
-        System.out.println(states + " states of an index of many pages, each as it may be");
+        System.out.println(states + " states of a multi-page index, all valid");
         assertThat(states.get()).isGreaterThan(200);
     }
 
@@ -252,7 +252,7 @@ class LargeWriteCrashTest {
     }
 
     private void counted(String description, long rounds, long wanted, long least) {
-        System.out.println(states + " states " + description + ", each as it may be");
+        System.out.println(states + " states " + description + ", all valid");
         if (rounds >= wanted / 10) assertThat(states.get()).isGreaterThanOrEqualTo(least * rounds / wanted / 2);
     }
 }

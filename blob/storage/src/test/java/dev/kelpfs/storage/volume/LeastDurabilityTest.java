@@ -45,7 +45,7 @@ class LeastDurabilityTest {
     void withMinimumDurabilityAcknowledgedWritesSurviveAPowerLoss() throws Exception {
         FaultyDisk disk = disk();
         Volume volume = VolumeOpener.create(context(disk, Durability.POWER_LOSS), FILES, ReplicaPlacement.SINGLE, Ttl.NONE, 0);
-        assertThat(volume.tryAppend(draft(1))).as("would not wait for a sync").isEqualTo(AppendResult.Busy.ANSWER);
+        assertThat(volume.tryAppend(draft(1))).as("an inline append cannot wait for a sync").isEqualTo(AppendResult.Busy.ANSWER);
         assertThat(volume.append(draft(1), Durability.PROCESS_DEATH)).isInstanceOf(AppendResult.Stored.class);
         assertThat(volume.append(draft(2), Durability.PROCESS_DEATH)).isInstanceOf(AppendResult.Stored.class);
         assertThat(volume.tryDelete(new NeedleKey(2), Optional.empty())).isEqualTo(DeleteResult.Busy.ANSWER);
@@ -64,7 +64,7 @@ class LeastDurabilityTest {
                 VolumeOpener.create(context(disk, Durability.PROCESS_DEATH), FILES, ReplicaPlacement.SINGLE, Ttl.NONE, 0);
         assertThat(volume.append(draft(1), Durability.PROCESS_DEATH)).isInstanceOf(AppendResult.Stored.class);
         assertThat(open(disk.afterPowerLoss(ALL_LOST)).find(new NeedleKey(1)))
-                .as("else the test above shows nothing").isNotInstanceOf(FindResult.Hit.class);
+                .as("otherwise the test above proves nothing").isNotInstanceOf(FindResult.Hit.class);
     }
 
     private static FaultyDisk disk() throws Exception {

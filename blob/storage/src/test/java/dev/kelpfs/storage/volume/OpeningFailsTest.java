@@ -81,7 +81,7 @@ class OpeningFailsTest {
             } catch (IOException planned) {
                 failed++;
             }
-            assertThat(failing.open).as("open files after %d good reads", reads).isZero();
+            assertThat(failing.open).as("open files after %d successful reads", reads).isZero();
             if (failing.readsLeft >= 0) break;
         }
         assertThat(failed).isGreaterThan(8);
@@ -104,7 +104,7 @@ class OpeningFailsTest {
         Path other = Volumes.DATA.resolve("other");
         Volumes.write(small, other, new byte[(int) (small.space(Volumes.DATA).freeBytes() - left)]);
         assertThatThrownBy(() -> Volumes.open(small)).isInstanceOf(RefusedVolumeException.class)
-                .hasMessageContainingAll("/data/7.idx", "free some space", "restart", "mount");
+                .hasMessageContainingAll("/data/7.idx", "free up space", "restart", "mount");
         assertThat(small.space(Volumes.DATA).freeBytes()).isEqualTo(left);
         small.delete(other);
         volume = Volumes.open(small);

@@ -137,7 +137,7 @@ class OpeningTest {
         byte[] superblock = Volumes.bytes(disk, FILES.dat());
         superblock[6] = 1;
         Volumes.write(disk, FILES.dat(), superblock);
-        assertThat(Volumes.open(disk).readOnly().reasons().get(ReadOnlyCause.DAMAGED)).contains("256 bytes follow");
+        assertThat(Volumes.open(disk).readOnly().reasons().get(ReadOnlyCause.DAMAGED)).contains("declares 256 extra bytes");
     }
 
     @ParameterizedTest
@@ -177,7 +177,7 @@ class OpeningTest {
         }
         Volumes.write(disk, FILES.idx(), large.array());
         assertThatThrownBy(() -> Volumes.open(disk)).isInstanceOf(RefusedVolumeException.class)
-                .hasMessageContaining("7.idx").hasMessageContaining("offsets of 5 bytes (large-disk build)");
+                .hasMessageContaining("7.idx").hasMessageContaining("5-byte offsets (large-disk build)");
         assertThat(Volumes.bytes(disk, FILES.idx())).isEqualTo(large.array());
     }
 
@@ -196,7 +196,7 @@ class OpeningTest {
         Volumes.write(small, other, new byte[(int) small.space(Volumes.DATA).freeBytes()]);
         volume = Volumes.open(small);
         assertThat(volume.readOnly().reasons()).containsOnlyKeys(ReadOnlyCause.DAMAGED);
-        assertThat(volume.readOnly().writeRefusal().orElseThrow()).contains("/data/7.dat", "free some space");
+        assertThat(volume.readOnly().writeRefusal().orElseThrow()).contains("/data/7.dat", "free up space");
         assertThat(Volumes.get(volume, 1)).hasValue(HELLO);
         volume.unmount(false);
         assertThat(Volumes.bytes(small, FILES.dat())).isEqualTo(torn);

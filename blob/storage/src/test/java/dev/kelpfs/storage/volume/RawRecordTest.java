@@ -56,7 +56,7 @@ class RawRecordTest {
         Volumes.createFiles(targetDisk, RecordVersion.V3);
         Volume volume = Volumes.open(targetDisk);
         volume.append(draft(5, 7, newer), Durability.PROCESS_DEATH);
-        assertThat(volume.records().restore(Volumes.key(5), old)).as("a client was faster").isEmpty();
+        assertThat(volume.records().restore(Volumes.key(5), old)).as("a client write won the race").isEmpty();
         assertThat(Volumes.get(volume, 5)).hasValue(newer);
         volume.unmount(false);
     }
@@ -146,7 +146,7 @@ class RawRecordTest {
             assertThat(Volumes.get(opened, 5)).hasValue(HELLO);
             repaired++;
         }
-        assertThat(repaired).as("opening notices a damaged header, and not what the checksum covers").isEqualTo(2);
+        assertThat(repaired).as("opening detects a corrupt header, but not corruption in checksummed data").isEqualTo(2);
     }
 
     @ParameterizedTest
@@ -160,7 +160,7 @@ class RawRecordTest {
         volume.unmount(true);
         targetDisk.delete(Volumes.FILES.idx());
         volume = Volumes.open(targetDisk);
-        assertThat(Volumes.get(volume, 5)).as("also when the index is made anew").hasValue(new byte[0]);
+        assertThat(Volumes.get(volume, 5)).as("also after an index rebuild").hasValue(new byte[0]);
     }
 
     @Test
@@ -171,10 +171,10 @@ class RawRecordTest {
         int body = record.bodyBytes();
         assertThatThrownBy(() -> check(bytes, body + 1)).hasMessageContaining("needle_blob at 0");
         assertThatThrownBy(() -> check(bytes, -1)).isInstanceOf(DamagedRecordException.class);
-        assertThatThrownBy(() -> check(new byte[15], body)).hasMessageContaining("15 bytes are too few");
+        assertThatThrownBy(() -> check(new byte[15], body)).hasMessageContaining("too short: got 15 bytes");
         for (int length = 0; length < 16 + body + 12; length++) {
             byte[] cut = Arrays.copyOf(bytes, length);
-            assertThatThrownBy(() -> check(cut, body)).as("cut to %d", length).isInstanceOf(DamagedRecordException.class);
+            assertThatThrownBy(() -> check(cut, body)).as("truncated to %d", length).isInstanceOf(DamagedRecordException.class);
         }
         for (int at = 20; at < 20 + HELLO.length; at++) {
             byte[] damaged = bytes.clone();

@@ -141,7 +141,7 @@ class VacuumOfDamagedIndexTest {
 
     /** Checks that the file of the damaged row exists or cannot be read, and that all others exist. */
     private void isWholeBut(MemoryDisk disk, long key, IndexFix.Result.Damaged damaged, String description) throws IOException {
-        assertThat(damaged.findings().told()).as(description).singleElement().asString().contains("record of key " + key);
+        assertThat(damaged.findings().told()).as(description).singleElement().asString().contains("has key " + key + ", but the index");
         IndexFix.run(disk, Volumes.random(), Volumes.FILES, new IndexFix.Options(true, true), _ -> {});
         Volume volume = Volumes.open(disk);
         assertThat(volume.readOnly().reasons()).as(description).containsOnlyKeys(ReadOnlyCause.DAMAGED);
@@ -183,7 +183,7 @@ class VacuumOfDamagedIndexTest {
         assertThat(volume.readOnly().reasons()).isEmpty();
         CompactResult.Unreadable hidden = (CompactResult.Unreadable) VACUUM.compact(volume, CompactOptions.DEFAULT, _ -> {});
         assertThat(hidden.keyBits()).isEqualTo(2);
-        assertThat(hidden.detail()).contains("/data/7.dat at " + offset, "record of key 2 ", "/data/7.idx", "weed fix");
+        assertThat(hidden.detail()).contains("/data/7.dat at offset " + offset, "record for key 2 ", "/data/7.idx", "weed fix");
         volume.unmount(true);
         // A deletion of key 3 whose row has another key: key 3 is back, which must not become permanent.
         disk = disk(dat, hidden(7, 0x103), vif);
@@ -191,7 +191,7 @@ class VacuumOfDamagedIndexTest {
         assertThat(Volumes.get(volume, 3)).isPresent();
         hidden = (CompactResult.Unreadable) VACUUM.compact(volume, CompactOptions.DEFAULT, _ -> {});
         assertThat(hidden.keyBits()).isEqualTo(3);
-        assertThat(hidden.detail()).contains("key 3 is deleted there", "weed fix");
+        assertThat(hidden.detail()).contains("key 3 is deleted in the data file", "weed fix");
         volume.unmount(true);
         // The deletion of a key that was stored again has another key in its row, which is deleted only by that row.
         disk = disk(dat, hidden(8, 2), vif);
@@ -302,7 +302,7 @@ class VacuumOfDamagedIndexTest {
         assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, _ -> {})).isInstanceOf(CompactResult.Compacted.class);
         assertThat(VACUUM.commit(volume)).isInstanceOf(CommitResult.Committed.class);
         volume.unmount(true);
-        isWhole(disk, "went bad");
+        isWhole(disk, "corrupted after startup");
     }
 
     private record Told(List<Long> keys) implements CompactObserver {

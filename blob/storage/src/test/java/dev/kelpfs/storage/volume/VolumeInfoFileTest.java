@@ -87,7 +87,7 @@ class VolumeInfoFileTest {
                 {"files":[{"backendType":"s3","backendId":"default","key":"k","offset":"0","fileSize":"8",
                  "modifiedTime":"1700000000","extension":".dat"},{"backend_type":"s3","parts":[1,[2]]}],"version":3}""");
         assertThat(info.remoteFiles()).isEqualTo(2);
-        assertThat(info.version()).as("what follows them is read too").isEqualTo(3);
+        assertThat(info.version()).as("later fields are parsed too").isEqualTo(3);
     }
 
     @ParameterizedTest
@@ -122,7 +122,7 @@ class VolumeInfoFileTest {
         volume = Volumes.open(disk);
         assertThat(volume.placement()).isEqualTo(ReplicaPlacement.parse("012"));
         assertThat(volume.readOnly().reasons()).isEmpty();
-        assertThat(Volumes.bytes(disk, Volumes.FILES.dat())[1]).as("the superblock says what it said").isZero();
+        assertThat(Volumes.bytes(disk, Volumes.FILES.dat())[1]).as("the superblock is unchanged").isZero();
         Vacuum vacuum = new Vacuum(() -> 0, _ -> {});
         assertThat(vacuum.compact(volume, CompactOptions.DEFAULT, _ -> {})).isInstanceOf(CompactResult.Compacted.class);
         assertThat(vacuum.commit(volume)).isInstanceOf(CommitResult.Committed.class);

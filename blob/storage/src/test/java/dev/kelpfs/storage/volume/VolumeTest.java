@@ -385,7 +385,7 @@ class VolumeTest {
         byte[] vif = Volumes.bytes(disk, Volumes.FILES.vif());
         String text = new String(vif, StandardCharsets.UTF_8);
         refused(text.replace("\"files\": []", "\"files\": [{\"backendType\":\"s3\"}]"), "remote tier");
-        refused(text.replace("\"bytesOffset\": 4", "\"bytesOffset\": 5"), "offsets of 5 bytes");
+        refused(text.replace("\"bytesOffset\": 4", "\"bytesOffset\": 5"), "uses 5-byte offsets");
         // A volume may have shards in the same directory, and the info file describes both; without a data file it
         // describes only the shards.
         Volumes.write(disk, Volumes.FILES.vif(), text.replace("\"ecShardConfig\": null", "\"ecShardConfig\": {\"dataShards\": 10}")

@@ -115,8 +115,8 @@ public final class AdministrationService extends VolumeServerGrpc.VolumeServerIm
             switch (store.allocate(wanted)) {
                 case AllocateResult.Allocated _ -> heartbeat.volumesChanged();
                 case AllocateResult.AlreadyMounted _ -> throw failed("volume id " + wanted.id() + " already exists");
-                case AllocateResult.Taken(var reason) -> throw failed("volume id " + wanted.id() + " is taken: " + reason);
-                case AllocateResult.NoRoom(var detail) -> throw failed("no room for volume " + wanted.id() + ": " + detail);
+                case AllocateResult.Taken(var reason) -> throw failed("volume id " + wanted.id() + " is in use: " + reason);
+                case AllocateResult.NoRoom(var detail) -> throw failed("no space for volume " + wanted.id() + ": " + detail);
             }
             return AllocateVolumeResponse.getDefaultInstance();
         });
@@ -127,7 +127,7 @@ public final class AdministrationService extends VolumeServerGrpc.VolumeServerIm
             throw failed("volume super block version " + request.getVersion() + " is not supported");
         }
         if (request.getVersion() != NEW_VOLUME_VERSION) {
-            throw failed("new volumes have version " + NEW_VOLUME_VERSION + ", asked for was " + request.getVersion());
+            throw failed("new volumes must use version " + NEW_VOLUME_VERSION + ", but " + request.getVersion() + " was requested");
         }
         String digits = request.getReplication();
         try {
@@ -154,7 +154,7 @@ public final class AdministrationService extends VolumeServerGrpc.VolumeServerIm
                     heartbeat.volumesChanged();
                 }
                 case MountResult.NotFound _ -> throw volumeNotFound("volume " + id + " not found on disk");
-                case MountResult.Refused(var reason) -> throw failed("volume " + id + " cannot be mounted: " + reason);
+                case MountResult.Refused(var reason) -> throw failed("cannot mount volume " + id + ": " + reason);
             }
             return VolumeMountResponse.getDefaultInstance();
         });
@@ -178,7 +178,7 @@ public final class AdministrationService extends VolumeServerGrpc.VolumeServerIm
             VolumeId id = new VolumeId(request.getVolumeId());
             try {
                 switch (store.delete(id, request.getOnlyEmpty())) {
-                    case DeleteVolumeResult.Deleted _ -> LOG.info("volume {} was deleted on request", id);
+                    case DeleteVolumeResult.Deleted _ -> LOG.info("deleted volume {} on request", id);
                     case DeleteVolumeResult.NotFound _ -> throw volumeNotFound("volume " + id + " not found on disk");
                     case DeleteVolumeResult.NotEmpty(long liveFiles) ->
                         throw failed("volume not empty: volume " + id + " has " + liveFiles + " files");
@@ -224,7 +224,7 @@ public final class AdministrationService extends VolumeServerGrpc.VolumeServerIm
             locations.forget(volume.id());
             ReadOnlyState left = volume.markWritable();
             heartbeat.volumesChanged();
-            if (!left.isWritable()) throw failed("the volume stays read-only: " + left.writeRefusal().orElse(""));
+            if (!left.isWritable()) throw failed("volume remains read-only: " + left.writeRefusal().orElse(""));
             marks.notifyMaster(volume.id(), false);
             return VolumeMarkWritableResponse.getDefaultInstance();
         });

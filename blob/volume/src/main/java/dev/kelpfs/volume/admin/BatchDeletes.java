@@ -113,8 +113,8 @@ public record BatchDeletes(Store store, CodedVolumes coded) {
             case DeleteResult.WrongCookie _ -> Outcome.failed(400, "File Random Cookie does not match.");
             case DeleteResult.ReadOnly(var reason) -> Outcome.failed(500, "volume " + volume.id() + " is read only: " + reason);
             case DeleteResult.DiskFull(var detail) -> Outcome.failed(500, detail);
-            case DeleteResult.Busy _ -> Outcome.failed(500, "too many writes wait for this disk; try again in a moment");
-            case DeleteResult.Unmounted _ -> Outcome.failed(500, "volume " + volume.id() + " was unmounted just now");
+            case DeleteResult.Busy _ -> Outcome.failed(500, "too many queued writes for this disk; retry shortly");
+            case DeleteResult.Unmounted _ -> Outcome.failed(500, "volume " + volume.id() + " was unmounted concurrently");
         };
     }
 }

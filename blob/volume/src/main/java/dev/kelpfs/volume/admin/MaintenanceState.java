@@ -44,7 +44,7 @@ public final class MaintenanceState {
             }
             return new MaintenanceState(disk, path, VolumeServerState.parseFrom(content.flip()));
         } catch (IOException unreadable) {
-            throw new IOException(path + " cannot be understood (" + unreadable.getMessage() + "); remove it to end a maintenance",
+            throw new IOException("cannot parse " + path + " (" + unreadable.getMessage() + "); delete it to clear maintenance mode",
                     unreadable);
         }
     }
@@ -61,8 +61,7 @@ public final class MaintenanceState {
      */
     synchronized VolumeServerState change(VolumeServerState wanted) throws StatusException, IOException {
         if (wanted.getVersion() != state.getVersion()) {
-            throw failed("version mismatch: the state has version " + Integer.toUnsignedString(state.getVersion()) + ", expected was "
-                    + Integer.toUnsignedString(wanted.getVersion()) + "; ask for it and try again");
+            throw failed("version mismatch: the state is at version " + Integer.toUnsignedString(state.getVersion()) + ", but the request expected " + Integer.toUnsignedString(wanted.getVersion()) + "; fetch the state and retry");
         }
         VolumeServerState next = wanted.toBuilder().setVersion(state.getVersion() + 1).build();
         Path staged = path.resolveSibling(FILE + ".tmp");
@@ -79,6 +78,6 @@ public final class MaintenanceState {
 
     /** Throws if the server is in maintenance; called before changes to volumes. */
     void refuseChanges() throws StatusException {
-        if (state.getMaintenance()) throw failed("this server is in maintenance mode; volumeServer.state -maintenanceOff ends it");
+        if (state.getMaintenance()) throw failed("this server is in maintenance mode; disable it with volumeServer.state -maintenanceOff");
     }
 }

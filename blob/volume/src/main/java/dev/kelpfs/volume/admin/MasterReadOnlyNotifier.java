@@ -48,7 +48,7 @@ public record MasterReadOnlyNotifier(
                             .setIsReadonly(readOnly)
                             .build());
         } catch (StatusRuntimeException failed) {
-            LOG.warn("master {} could not be notified that volume {} is {}; the next heartbeat has it: {}", current.get(), id,
+            LOG.warn("failed to notify master {} that volume {} is {}; the next heartbeat will report it: {}", current.get(), id,
                     readOnly ? "read-only" : "writable", GrpcStatusText.of(failed.getStatus()));
         }
     }

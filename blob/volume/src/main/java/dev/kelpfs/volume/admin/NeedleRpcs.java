@@ -59,8 +59,7 @@ public final class NeedleRpcs {
     ReadNeedleMetaResponse readMeta(ReadNeedleMetaRequest request) throws StatusException, IOException {
         NeedleMetadata metadata = record(request.getVolumeId(), request.getOffset(), request.getSize()).metadata();
         if (metadata.key().bits() != request.getNeedleId()) {
-            throw failed("read needle blob: at " + request.getOffset() + " lies key " + metadata.key() + ", asked for was "
-                    + new NeedleKey(request.getNeedleId()));
+            throw failed("read needle blob: found key " + metadata.key() + " at offset " + request.getOffset() + ", expected " + new NeedleKey(request.getNeedleId()));
         }
         return ReadNeedleMetaResponse.newBuilder()
                 .setCookie(metadata.cookie().bits())
@@ -74,7 +73,7 @@ public final class NeedleRpcs {
     private RawRecord record(int id, long offset, int bodyBytes) throws StatusException, IOException {
         Volume volume = mounted(id);
         if (bodyBytes > MAX_BODY_BYTES) {
-            throw failed("read needle blob: " + bodyBytes + " bytes do not fit a message; the limit is " + MAX_BODY_BYTES);
+            throw failed("read needle blob: " + bodyBytes + " bytes exceeds the message size limit of " + MAX_BODY_BYTES);
         }
         try {
             return volume.records().recordAt(offset, bodyBytes).orElseThrow(() -> notFound(volume.id()));
@@ -85,14 +84,14 @@ public final class NeedleRpcs {
 
     WriteNeedleBlobResponse write(WriteNeedleBlobRequest request) throws StatusException, IOException {
         Volume volume = mounted(request.getVolumeId());
-        if (request.getNeedleId() == 0) throw failed("write needle blob: there is no needle id 0");
+        if (request.getNeedleId() == 0) throw failed("write needle blob: needle id must not be 0");
         NeedleKey key = new NeedleKey(request.getNeedleId());
         RawRecord record;
         try {
             record = RawRecord.of(
                     request.getNeedleBlob().asReadOnlyByteBuffer(), volume.version(), request.getSize(), SENT, 0);
         } catch (DamagedRecordException none) {
-            throw failed("write needle blob: this is no record of " + request.getSize() + " bytes: " + none.getMessage());
+            throw failed("write needle blob: not a valid record of " + request.getSize() + " bytes: " + none.getMessage());
         }
         return switch (volume.append(key, record, Durability.PROCESS_DEATH)) {
             case AppendResult.Stored _, AppendResult.Unchanged _ -> WriteNeedleBlobResponse.getDefaultInstance();
@@ -101,8 +100,8 @@ public final class NeedleRpcs {
             case AppendResult.DiskFull(var detail) -> throw failed(detail);
             case AppendResult.Unmounted _ -> throw notFound(volume.id());
             case AppendResult.Busy _ -> throw Status.RESOURCE_EXHAUSTED
-                    .withDescription("too many writes to volume " + volume.id() + " wait; try again later").asException();
-            case AppendResult.WrongCookie _ -> throw new IllegalStateException("a raw record has met a cookie");
+                    .withDescription("too many queued writes to volume " + volume.id() + "; retry later").asException();
+            case AppendResult.WrongCookie _ -> throw new IllegalStateException("unexpected cookie mismatch for a raw record");
         };
     }
 
@@ -114,7 +113,7 @@ public final class NeedleRpcs {
         try (FoundNeedle needle = hit.needle()) {
             NeedleMetadata metadata = needle.verify();
             if (metadata.isExpired(clock.instant().getEpochSecond() * EpochNanos.PER_SECOND)) {
-                throw failed("needle " + key + " not found in volume " + id + ": its time is over");
+                throw failed("needle " + key + " not found in volume " + id + ": TTL expired");
             }
             return VolumeNeedleStatusResponse.newBuilder()
                     .setNeedleId(metadata.key().bits())

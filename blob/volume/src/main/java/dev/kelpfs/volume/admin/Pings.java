@@ -53,8 +53,7 @@ public record Pings(
             Optional<ServerAddress> current = currentMaster.get();
             if (current.isPresent() && isTarget(current.get(), request)) return current.get();
         }
-        throw Status.INVALID_ARGUMENT.withDescription("only masters of this server can be pinged from here, not "
-                + request.getTargetType() + " " + request.getTarget()).asException();
+        throw Status.INVALID_ARGUMENT.withDescription("cannot ping " + request.getTargetType() + " " + request.getTarget() + ": this server can only ping its own masters").asException();
     }
 
     private static boolean isTarget(ServerAddress master, PingRequest request) {

@@ -109,13 +109,13 @@ public final class ScrubRpcs {
             case ScrubResult.Scrubbed scrubbed -> {
                 findings.add(volume, scrubbed);
                 int healed = healing.heal(volume, scrubbed.damagedKeys());
-                if (healed > 0) findings.detail("volume " + volume.id() + ": restored " + healed + " files from other copies");
+                if (healed > 0) findings.detail("volume " + volume.id() + ": restored " + healed + " files from other replicas");
                 yield scrubbed.problems() > 0;
             }
             // The volume was moved or deleted meanwhile.
             case ScrubResult.Unmounted _ -> false;
             case ScrubResult.Cancelled _ ->
-                throw Status.CANCELLED.withDescription("the scrub ended at volume " + volume.id()).asException();
+                throw Status.CANCELLED.withDescription("scrub cancelled at volume " + volume.id()).asException();
         };
     }
 
@@ -124,7 +124,7 @@ public final class ScrubRpcs {
             marks.set(volume, false, true);
             findings.detail("volume " + volume.id() + " is now read-only");
         } catch (IOException failed) {
-            throw failed("volume " + volume.id() + " is broken, and could not be marked read-only for good: " + failed.getMessage());
+            throw failed("volume " + volume.id() + " is corrupt, and its read-only mark could not be persisted: " + failed.getMessage());
         }
     }
 
@@ -135,7 +135,7 @@ public final class ScrubRpcs {
         void add(Volume volume, ScrubResult.Scrubbed scrubbed) {
             message.setTotalVolumes(message.getTotalVolumes() + 1).setTotalFiles(message.getTotalFiles() + scrubbed.files());
             if (scrubbed.problems() == 0) return;
-            LOG.error("a scrub has found {} problems in volume {}, the first: {}", scrubbed.problems(), volume.id(),
+            LOG.error("scrub found {} problems in volume {}; first: {}", scrubbed.problems(), volume.id(),
                     scrubbed.details().getFirst());
             message.addBrokenVolumeIds(volume.id().bits());
             for (String each : scrubbed.details()) detail("volume " + volume.id() + ": " + each);

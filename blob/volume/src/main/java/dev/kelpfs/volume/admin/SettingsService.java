@@ -67,11 +67,11 @@ public final class SettingsService extends VolumeServerGrpc.VolumeServerImplBase
         VolumeId id = new VolumeId(request.getVolumeId());
         try {
             boolean found = store.configure(id, ReplicaPlacement.parse(request.getReplication()));
-            return found ? "" : "volume " + id + " not found on disk; failed to restore mount: there is none";
+            return found ? "" : "volume " + id + " not found on disk; failed to restore mount: nothing to mount";
         } catch (IllegalArgumentException wrong) {
             return "replication: " + wrong.getMessage();
         } catch (IOException failed) {
-            return "volume " + id + " keeps its replication: " + failed.getMessage();
+            return "failed to change the replication of volume " + id + ": " + failed.getMessage();
         } finally {
             locations.forget(id);
             updates.volumesChanged();

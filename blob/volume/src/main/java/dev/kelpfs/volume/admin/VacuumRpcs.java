@@ -52,7 +52,7 @@ public final class VacuumRpcs {
     private final BooleanSupplier stopping;
     private final VacuumMetrics metrics;
     private final Ticker ticker;
-    private final LongTaskThreads threads = new LongTaskThreads("steps of vacuums are", MAX_CONCURRENT);
+    private final LongTaskThreads threads = new LongTaskThreads("vacuum steps are", MAX_CONCURRENT);
 
     /**
      * @param bytesPerSecond limit on the read rate of a vacuum; 0 for none
@@ -94,23 +94,23 @@ public final class VacuumRpcs {
         }
         switch (result) {
             case CompactResult.Compacted(long copied, long expired, long dropped, long datBytes) -> LOG.debug(
-                    "volume {} is compacted to {} bytes with {} files", volume.id(), datBytes, copied);
+                    "compacted volume {} to {} bytes and {} files", volume.id(), datBytes, copied);
             case CompactResult.AlreadyRunning _ ->
-                throw failed("volume " + volume.id() + " is being vacuumed already, for another caller; try again when that has ended");
-            case CompactResult.Refused(var reason) -> throw failed("volume " + volume.id() + " is not compacted: " + reason);
+                throw failed("volume " + volume.id() + " is already being vacuumed by another caller; retry when that finishes");
+            case CompactResult.Refused(var reason) -> throw failed("cannot compact volume " + volume.id() + ": " + reason);
             case CompactResult.NoSpace(var detail) -> throw failed("not enough free space: " + detail);
             case CompactResult.Unreadable(long keyBits, var detail) ->
-                throw failed("volume " + volume.id() + " is not compacted: " + detail);
+                throw failed("cannot compact volume " + volume.id() + ": " + detail);
             case CompactResult.Cancelled _ ->
-                throw Status.CANCELLED.withDescription("the vacuum of volume " + volume.id() + " was cancelled").asException();
-            case CompactResult.Unmounted _ -> throw volumeNotFound("volume " + volume.id() + " was unmounted just now, not found");
+                throw Status.CANCELLED.withDescription("vacuum of volume " + volume.id() + " was cancelled").asException();
+            case CompactResult.Unmounted _ -> throw volumeNotFound("volume " + volume.id() + " was unmounted concurrently, not found");
         }
     }
 
     /** @return the state after the commit; its read-only flag is that of the volume before */
     VacuumVolumeCommitResponse commit(VacuumVolumeCommitRequest request) throws StatusException, IOException {
         Volume volume = mounted(request.getVolumeId());
-        if (stopping.getAsBoolean()) throw failed("this server is stopping; volume " + volume.id() + " is left as it is");
+        if (stopping.getAsBoolean()) throw failed("server is shutting down; volume " + volume.id() + " was left unchanged");
         long startNanos = ticker.nanos();
         boolean done = false;
         CommitResult result;
@@ -124,7 +124,7 @@ public final class VacuumRpcs {
             case CommitResult.Committed(boolean wasReadOnly, long datBytes, int revision) ->
                 VacuumVolumeCommitResponse.newBuilder().setIsReadOnly(wasReadOnly).setVolumeSize(datBytes).build();
             case CommitResult.NothingCompacted(var detail) -> throw failed(detail);
-            case CommitResult.StillRunning _ -> throw failed("volume " + volume.id() + " is still being compacted; try again");
+            case CommitResult.StillRunning _ -> throw failed("volume " + volume.id() + " is still being compacted; retry later");
             case CommitResult.Refused(var reason) -> throw failed(reason);
             case CommitResult.Outpaced(var detail) -> throw failed(detail);
             case CommitResult.Unreadable(long keyBits, var detail) -> throw failed(detail);
@@ -135,7 +135,7 @@ public final class VacuumRpcs {
     VacuumVolumeCleanupResponse cleanup(VacuumVolumeCleanupRequest request) throws StatusException, IOException {
         Volume volume = mounted(request.getVolumeId());
         switch (threads.run(threadName(volume), () -> vacuum.cleanup(volume))) {
-            case CleanupResult.Clean _ -> LOG.debug("volume {} has no files of a vacuum", volume.id());
+            case CleanupResult.Clean _ -> LOG.debug("volume {} has no remaining vacuum files", volume.id());
             case CleanupResult.Committing(var detail) -> throw failed(detail);
         }
         return VacuumVolumeCleanupResponse.getDefaultInstance();

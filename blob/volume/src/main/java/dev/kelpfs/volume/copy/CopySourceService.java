@@ -51,7 +51,7 @@ public final class CopySourceService extends VolumeServerGrpc.VolumeServerImplBa
 
     private final Store store;
     private final Disk disk;
-    private final LongTaskThreads threads = new LongTaskThreads("copies from this server are", MAX_CONCURRENT);
+    private final LongTaskThreads threads = new LongTaskThreads("outgoing copies are", MAX_CONCURRENT);
 
     public CopySourceService(Store store, Disk disk) {
         this.store = store;
@@ -185,8 +185,7 @@ public final class CopySourceService extends VolumeServerGrpc.VolumeServerImplBa
     private static void fill(SourceFile source, ByteBuffer piece, long at) throws IOException {
         while (piece.hasRemaining()) {
             if (source.file().read(piece, at + piece.position()) < 0) {
-                throw new IOException("a file that is being copied ends at " + (at + piece.position()) + ", expected "
-                        + source.bytes() + " bytes; it was truncated meanwhile");
+                throw new IOException("file was truncated during the copy: ends at " + (at + piece.position()) + ", expected " + source.bytes() + " bytes");
             }
         }
     }

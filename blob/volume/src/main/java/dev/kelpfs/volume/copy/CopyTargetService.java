@@ -44,7 +44,7 @@ public final class CopyTargetService extends VolumeServerGrpc.VolumeServerImplBa
     private final Runnable volumesChanged;
     private final ReplicaLocator locations;
     private final long bytesPerSecond;
-    private final LongTaskThreads threads = new LongTaskThreads("copies to this server are", MAX_CONCURRENT);
+    private final LongTaskThreads threads = new LongTaskThreads("incoming copies are", MAX_CONCURRENT);
 
     /**
      * @param volumesChanged reports changed volumes to the master

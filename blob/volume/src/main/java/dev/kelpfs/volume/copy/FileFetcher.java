@@ -90,8 +90,7 @@ public final class FileFetcher {
             return fetched;
         } catch (StatusRuntimeException failed) {
             check(transfer.cancelled);
-            throw new IOException("copying " + target.getFileName() + " from " + source + " failed: "
-                    + GrpcStatusText.of(failed.getStatus()), failed);
+            throw new IOException("failed to copy " + target.getFileName() + " from " + source + ": " + GrpcStatusText.of(failed.getStatus()), failed);
         } finally {
             if (!complete) disk.delete(target);
         }
@@ -116,8 +115,7 @@ public final class FileFetcher {
                 String found = check.finish(bytes);
                 Optional<String> expected = FileChecksum.in(Objects.requireNonNull(trailers.get()));
                 if (expected.isPresent() && !found.equals(expected.get())) {
-                    throw new IOException("the copy of " + target.getFileName() + " from " + source + " has checksum " + found
-                            + ", sent was " + expected.get() + "; check the disk and the memory of both servers");
+                    throw new IOException("checksum mismatch copying " + target.getFileName() + " from " + source + ": got " + found + ", expected " + expected.get() + "; check the disks and memory of both servers");
                 }
                 if (modified > 0) disk.setModified(target, modified);
                 return Optional.of(new Fetched(bytes, modified, found, expected.isPresent()));
@@ -162,7 +160,7 @@ public final class FileFetcher {
             }
             return sum.text();
         } catch (StatusRuntimeException failed) {
-            throw new IOException("reading a file of " + source + " again failed: " + GrpcStatusText.of(failed.getStatus()), failed);
+            throw new IOException("failed to re-read a file from " + source + ": " + GrpcStatusText.of(failed.getStatus()), failed);
         } finally {
             call.detach(before);
             call.cancel(null);

@@ -67,7 +67,7 @@ final class FileReceiver implements StreamObserver<ReceiveFileRequest> {
 
     private void begin(ReceiveFileInfo info) throws IOException {
         if (file != null) {
-            problem = "a second file in one call; send each in a call of its own";
+            problem = "only one file is allowed per call; send each file in a separate call";
             return;
         }
         Optional<Path> place = place(info);
@@ -91,7 +91,7 @@ final class FileReceiver implements StreamObserver<ReceiveFileRequest> {
             return Optional.empty();
         }
         if (!SUFFIX.matcher(info.getExt()).matches()) {
-            problem = "the extension must be a dot and letters or digits, got \"" + info.getExt() + "\"";
+            problem = "extension must be a dot followed by letters or digits, got \"" + info.getExt() + "\"";
         } else if (info.getIsEcVolume()) {
             if (store.shards().volume(name.id()).isPresent()) problem = "ec volume " + name.id() + " is mounted; unmount it first";
             else if (info.getDiskId() < 0 || info.getDiskId() >= store.shards().disks()) problem = "invalid disk_id " + info.getDiskId();
@@ -102,7 +102,7 @@ final class FileReceiver implements StreamObserver<ReceiveFileRequest> {
                 return Optional.of(staged.place(name, info.getExt(), new DiskType(info.getDiskType()), info.getFileSize()));
             }
             if (volume.isEmpty()) problem = "not found volume id " + name.id();
-            else if (IN_USE.contains(info.getExt())) problem = "volume " + name.id() + " is mounted and uses its " + info.getExt();
+            else if (IN_USE.contains(info.getExt())) problem = "volume " + name.id() + " is mounted and its " + info.getExt() + " file is in use";
             else return Optional.of(volume.get().files().dataDirectory().resolve(volume.get().files().name() + info.getExt()));
         }
         return Optional.empty();

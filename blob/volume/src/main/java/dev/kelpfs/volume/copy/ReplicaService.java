@@ -54,7 +54,7 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
     private final Store store;
     private final Ticker ticker;
     private final long bytesPerSecond;
-    private final LongTaskThreads threads = new LongTaskThreads("comparisons of checksums are", MAX_CONCURRENT);
+    private final LongTaskThreads threads = new LongTaskThreads("checksum comparisons are", MAX_CONCURRENT);
 
     /** @param bytesPerSecond rate at which checksums are read; 0 for no limit */
     public ReplicaService(Store store, Ticker ticker, long bytesPerSecond) {
@@ -98,7 +98,7 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
         StreamingResponse<ChecksumsResponse> response = new StreamingResponse<>(out);
         try {
             Volume volume = store.volume(new VolumeId(request.getVolumeId()))
-                    .orElseThrow(() -> volumeNotFound("there is no volume " + request.getVolumeId()));
+                    .orElseThrow(() -> volumeNotFound("no volume with id " + request.getVolumeId()));
             threads.start("kelp-checksums", () -> CallResponses.complete(out, () -> {
                 ChecksumsResponse.Builder files = ChecksumsResponse.newBuilder();
                 DataHashScan.visit(volume, request.getGroupsList()::contains, rate(() -> {
@@ -121,8 +121,8 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
     public void changeRecord(RecordChange request, StreamObserver<RecordChangeResult> out) {
         respond(out, () -> {
             Volume volume = store.volume(new VolumeId(request.getVolumeId()))
-                    .orElseThrow(() -> volumeNotFound("there is no volume " + request.getVolumeId()));
-            if (request.getKey() == 0) throw failed("there is no key 0");
+                    .orElseThrow(() -> volumeNotFound("no volume with id " + request.getVolumeId()));
+            if (request.getKey() == 0) throw failed("key must not be 0");
             NeedleKey key = new NeedleKey(request.getKey());
             IndexState expected = new IndexState(request.getExpectedRevision(), request.getExpectedEntry());
             boolean changed = request.getRecord().isEmpty() ? delete(volume, key, expected) : store(volume, key, expected, request);
@@ -136,13 +136,13 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
         try {
             record = RawRecord.of(request.getRecord().asReadOnlyByteBuffer(), volume.version(), request.getBodyBytes(), SENT, 0);
         } catch (DamagedRecordException none) {
-            throw failed("this is no record of " + request.getBodyBytes() + " bytes: " + none.getMessage());
+            throw failed("not a valid record of " + request.getBodyBytes() + " bytes: " + none.getMessage());
         }
         Optional<AppendResult> result = volume.records().store(key, expected, record);
         if (result.isEmpty() || result.get() instanceof AppendResult.Stored || result.get() instanceof AppendResult.Unchanged) {
             return result.isPresent();
         }
-        throw failed(volume + " did not store it: " + result.get());
+        throw failed("failed to store the record in " + volume + ": " + result.get());
     }
 
     private static boolean delete(Volume volume, NeedleKey key, IndexState expected) throws IOException, StatusException {
@@ -150,7 +150,7 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
         if (result.isEmpty() || result.get() instanceof DeleteResult.Deleted || result.get() instanceof DeleteResult.NotFound) {
             return result.isPresent();
         }
-        throw failed(volume + " did not delete it: " + result.get());
+        throw failed("failed to delete the record from " + volume + ": " + result.get());
     }
 
     private static StatusException failed(String reason) {

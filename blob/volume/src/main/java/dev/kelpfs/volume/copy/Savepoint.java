@@ -63,7 +63,7 @@ final class Savepoint {
         try (DiskFile file = disk.open(state(), Open.READ)) {
             ByteBuffer content = ByteBuffer.allocate((int) file.size());
             while (content.hasRemaining()) {
-                if (file.read(content, content.position()) <= 0) throw new IOException(state() + " became shorter while it was read");
+                if (file.read(content, content.position()) <= 0) throw new IOException(state() + " was truncated while being read");
             }
             text = new String(content.array(), StandardCharsets.UTF_8);
         }
@@ -71,7 +71,7 @@ final class Savepoint {
         label = lines.getFirst();
         for (String line : lines.subList(1, lines.size())) {
             String[] fields = line.split(" ", 3);
-            VolumeName name = VolumeName.parse(fields[2]).orElseThrow(() -> new IOException(state() + " has " + line + " for a volume"));
+            VolumeName name = VolumeName.parse(fields[2]).orElseThrow(() -> new IOException("invalid volume line in " + state() + ": " + line));
             volumes.put(name.id(), new Past(name, Long.parseLong(fields[0]), Long.parseLong(fields[1])));
         }
     }
@@ -131,7 +131,7 @@ final class Savepoint {
     /** Gives back what {@link #keep} took, and mounts it. */
     void putBack(VolumeId id) throws IOException {
         Past past = volumes.get(id);
-        if (past == null) throw new IllegalArgumentException("volume " + id + " is not kept");
+        if (past == null) throw new IllegalArgumentException("volume " + id + " is not in the savepoint");
         store.unmount(id);
         move(kept(past).dat(), place(past).dat());
         syncDirectories();
@@ -159,11 +159,11 @@ final class Savepoint {
                 putBack(id);
             }
             store.unmount(id);
-            if (!truncate(files.dat(), past.datBytes)) throw new IOException(files.dat() + " is shorter than it was before");
+            if (!truncate(files.dat(), past.datBytes)) throw new IOException(files.dat() + " is shorter than it was at the savepoint");
             // A crash may have damaged the index. Without one, the store makes it from the data.
             if (!truncate(files.idx(), past.idxBytes)) disk.delete(files.idx());
             store.mount(id);
-            if (store.volume(id).isEmpty()) throw new IOException("the copy of volume " + id + " cannot be returned to its earlier state");
+            if (store.volume(id).isEmpty()) throw new IOException("cannot roll back the copy of volume " + id + " to the savepoint");
         }
         release();
     }

@@ -41,7 +41,7 @@ record SourceFile(DiskFile file, long bytes, long modifiedEpochSeconds, AutoClos
      */
     static Optional<SourceFile> open(Store store, Disk disk, CopyFileRequest request) throws StatusException, IOException {
         if (!SUFFIX.matcher(request.getExt()).matches()) {
-            throw failed("the extension must be a dot and letters or digits, got \"" + request.getExt() + "\"");
+            throw failed("extension must be a dot followed by letters or digits, got \"" + request.getExt() + "\"");
         }
         VolumeId id = new VolumeId(request.getVolumeId());
         try {
@@ -70,13 +70,12 @@ record SourceFile(DiskFile file, long bytes, long modifiedEpochSeconds, AutoClos
     private static SourceFile ofMounted(Store store, Disk disk, VolumeId id, CopyFileRequest request)
             throws StatusException, IOException {
         Volume volume = store.volume(id).orElseThrow(() -> volumeNotFound("not found volume id " + id));
-        PinnedFiles files = volume.filesInUse().orElseThrow(() -> volumeNotFound("not found volume id " + id + ": it was unmounted just now"));
+        PinnedFiles files = volume.filesInUse().orElseThrow(() -> volumeNotFound("not found volume id " + id + ": unmounted concurrently"));
         boolean given = false;
         try {
             int wanted = request.getCompactionRevision();
             if (wanted != ANY_REVISION && (wanted & REVISION_MASK) != files.revision()) {
-                throw failed("volume " + id + " is compacted: its revision is " + files.revision() + ", asked for was "
-                        + Integer.toUnsignedString(wanted) + "; begin the copy anew");
+                throw failed("volume " + id + " is compacted: its revision is " + files.revision() + ", but " + Integer.toUnsignedString(wanted) + " was requested; restart the copy");
             }
             Optional<SourceFile> inUse = switch (request.getExt()) {
                 case ".dat" -> Optional.of(new SourceFile(files.dat(), Math.min(files.found().dat(), files.expected().dat()),
@@ -112,7 +111,7 @@ record SourceFile(DiskFile file, long bytes, long modifiedEpochSeconds, AutoClos
         } catch (IOException failed) {
             throw failed;
         } catch (Exception impossible) {
-            throw new IllegalStateException("neither files nor pins throw this", impossible);
+            throw new IllegalStateException("unexpected exception type from close", impossible);
         }
     }
 }

@@ -56,7 +56,7 @@ public final class StagedVolumes implements AutoCloseable {
         Staged known = staged.get(name.id());
         if (known == null) {
             if (staged.size() == MAX_VOLUMES) {
-                throw new IOException(MAX_VOLUMES + " volumes are being sent to this server; try again later");
+                throw new IOException(MAX_VOLUMES + " volumes are already being uploaded to this server; retry later");
             }
             IncomingVolume incoming = switch (store.receive(name, type, bytes)) {
                 case ReceiveResult.Receiving(var volume) -> volume;
@@ -71,7 +71,7 @@ public final class StagedVolumes implements AutoCloseable {
             case ".dat" -> files.dat();
             case ".idx" -> files.idx();
             case ".vif" -> files.vif();
-            default -> throw new IOException("a volume that is not served here takes .dat, .idx and .vif, got " + suffix);
+            default -> throw new IOException("only .dat, .idx and .vif files can be uploaded for an unmounted volume, got " + suffix);
         };
     }
 
@@ -81,7 +81,7 @@ public final class StagedVolumes implements AutoCloseable {
      */
     public synchronized Volume serve(VolumeId id) throws IOException {
         Staged known = staged.get(id);
-        if (known == null) throw new IOException("no files of volume " + id + " were sent to this server");
+        if (known == null) throw new IOException("no files of volume " + id + " have been uploaded to this server");
         // Opened once before, so that a missing or damaged file leaves everything as it is.
         known.volume.open().unmount(false);
         staged.remove(id);

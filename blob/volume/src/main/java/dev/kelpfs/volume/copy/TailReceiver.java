@@ -46,7 +46,7 @@ record TailReceiver(RpcChannels channels) {
                 if (piece.getNeedleHeader().isEmpty()) continue;
                 ByteString start = record.isEmpty() ? piece.getNeedleHeader() : record;
                 long bytes = (long) start.size() + piece.getNeedleBody().size();
-                if (bytes > MAX_RECORD_BYTES) throw new IOException(source + " sends a record without end");
+                if (bytes > MAX_RECORD_BYTES) throw new IOException(source + " sent an oversized or unterminated record");
                 record = start.concat(piece.getNeedleBody());
                 if (!piece.getIsLastChunk()) continue;
                 RecordVersion version = version(piece.getVersion(), volume);
@@ -56,7 +56,7 @@ record TailReceiver(RpcChannels channels) {
             }
             return changes;
         } catch (StatusRuntimeException failed) {
-            throw new IOException("following volume " + volume.id() + " on " + source + " failed: " + GrpcStatusText.of(failed.getStatus()),
+            throw new IOException("failed to tail volume " + volume.id() + " on " + source + ": " + GrpcStatusText.of(failed.getStatus()),
                     failed);
         } finally {
             call.detach(before);
@@ -67,7 +67,6 @@ record TailReceiver(RpcChannels channels) {
     private static RecordVersion version(int number, Volume volume) throws IOException {
         Optional<RecordVersion> version = RecordVersion.of(number);
         if (version.filter(volume.version()::equals).isPresent()) return version.get();
-        throw new IOException("records of version " + number + " cannot go to " + volume + ", whose version is "
-                + volume.version().number());
+        throw new IOException("cannot apply version " + number + " records to " + volume + ", which uses version " + volume.version().number());
     }
 }

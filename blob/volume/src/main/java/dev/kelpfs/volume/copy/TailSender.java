@@ -61,7 +61,7 @@ final class TailSender {
     private boolean sendNew() throws StatusException, IOException {
         if (volume.numbers().datBytes() == sentEnd && volume.numbers().revision() == revision) return false;
         try (AppendedRecords records = volume.records().appendedAfter(sinceEpochNanos)
-                .orElseThrow(() -> volumeNotFound("not found volume id " + volume.id() + ": it was unmounted just now"))) {
+                .orElseThrow(() -> volumeNotFound("not found volume id " + volume.id() + ": unmounted concurrently"))) {
             long from = records.revision() == revision ? sentEnd : 0;
             boolean[] sent = {false};
             records.forEach(record -> {

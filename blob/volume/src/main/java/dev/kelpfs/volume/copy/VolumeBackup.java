@@ -148,16 +148,16 @@ public final class VolumeBackup implements AutoCloseable {
                     append(old.get(), status, source, bytes -> watcher.received(bytes, added));
                     return result(id, false, added);
                 } catch (DamagedRecordException different) {
-                    LOG.info("volume {} is copied anew: {}", id, different.getMessage());
+                    LOG.info("falling back to a full copy of volume {}: {}", id, different.getMessage());
                 }
             }
             VolumeCopier.CopyParameters parameters = new VolumeCopier.CopyParameters(id, source, Optional.of(DiskType.HDD), 0);
             replace(id, () -> copier.copy(parameters, bytes -> watcher.received(bytes, status.getDatFileSize()), () -> false));
             return result(id, true, store.volume(id).orElseThrow().numbers().datBytes());
         } catch (StatusRuntimeException refused) {
-            throw new IOException(source + " did not send volume " + id + ": " + GrpcStatusText.of(refused.getStatus()), refused);
+            throw new IOException(source + " failed to send volume " + id + ": " + GrpcStatusText.of(refused.getStatus()), refused);
         } catch (StatusException refused) {
-            throw new IOException("volume " + id + " could not be copied from " + source + ": " + GrpcStatusText.of(refused.getStatus()),
+            throw new IOException("failed to copy volume " + id + " from " + source + ": " + GrpcStatusText.of(refused.getStatus()),
                     refused);
         }
     }
@@ -217,7 +217,7 @@ public final class VolumeBackup implements AutoCloseable {
         for (long key : keys) {
             DeleteResult result = copy.get().delete(new NeedleKey(key), Optional.empty(), Durability.PROCESS_DEATH);
             if (!(result instanceof DeleteResult.Deleted || result instanceof DeleteResult.NotFound)) {
-                throw new IOException("a file cannot be deleted from the copy of volume " + id + ": " + result);
+                throw new IOException("failed to delete a file from the copy of volume " + id + ": " + result);
             }
         }
     }
@@ -239,14 +239,14 @@ public final class VolumeBackup implements AutoCloseable {
      * @throws IOException if the server does not have a volume of this id, or does not respond
      */
     public boolean isOn(ServerAddress server, VolumeId id) throws IOException {
-        Volume copy = store.volume(id).orElseThrow(() -> new IOException("there is no copy of volume " + id));
+        Volume copy = store.volume(id).orElseThrow(() -> new IOException("no copy of volume " + id + " exists"));
         try {
             ReadVolumeFileStatusResponse status = status(server, id);
             boolean isVacuumed = copy.collection().text().equals(status.getCollection())
                     && copy.numbers().revision() < status.getCompactionRevision();
             return isVacuumed || (isEarlierStateOf(copy, status) && hasSameStart(copy, server, status));
         } catch (StatusRuntimeException refused) {
-            throw new IOException(server + " does not tell of volume " + id + ": " + GrpcStatusText.of(refused.getStatus()), refused);
+            throw new IOException("failed to get the status of volume " + id + " from " + server + ": " + GrpcStatusText.of(refused.getStatus()), refused);
         }
     }
 
@@ -287,7 +287,7 @@ public final class VolumeBackup implements AutoCloseable {
     }
 
     private Result result(VolumeId id, boolean complete, long copiedBytes) throws IOException {
-        Volume volume = store.volume(id).orElseThrow(() -> new IOException("the copy of volume " + id + " cannot be opened"));
+        Volume volume = store.volume(id).orElseThrow(() -> new IOException("cannot open the copy of volume " + id));
         return new Result(volume.files(), complete, copiedBytes, volume.numbers().datBytes(), volume.digest().files());
     }
 
@@ -318,7 +318,7 @@ public final class VolumeBackup implements AutoCloseable {
                 progress.accept(copied);
             }
             dat.sync();
-            if (copied != newBytes) throw different(place, datBytes, "of " + newBytes + " new bytes " + copied + " came");
+            if (copied != newBytes) throw different(place, datBytes, "received " + copied + " of " + newBytes + " new bytes");
             replaceIndex(place, status, source);
         } finally {
             mount(old.id());
@@ -346,7 +346,7 @@ public final class VolumeBackup implements AutoCloseable {
         }
         if (isSame) return;
         disk.delete(place.stagedIdx());
-        throw different(place, 0, source + " has the files in another order");
+        throw different(place, 0, source + " stores the files in a different order");
     }
 
     private static ByteBuffer piece(DiskFile file, long offset, long end) throws IOException {
@@ -359,7 +359,7 @@ public final class VolumeBackup implements AutoCloseable {
 
     private void mount(VolumeId id) throws IOException {
         MountResult result = store.mount(id);
-        if (store.volume(id).isEmpty()) throw new IOException("the copy of volume " + id + " cannot be opened: " + result);
+        if (store.volume(id).isEmpty()) throw new IOException("cannot open the copy of volume " + id + ": " + result);
     }
 
     /** Reads the records of all rows from a number on. */
@@ -370,7 +370,7 @@ public final class VolumeBackup implements AutoCloseable {
                 if (!IndexEntry.isLive(entry)) return;
                 RawRecord record = volume.records().recordAt(IndexEntry.offset(entry), IndexEntry.bodyBytes(entry)).orElseThrow();
                 if (record.metadata().key().bits() == keyBits) return;
-                throw different(volume.files(), IndexEntry.offset(entry), "another key than the index says");
+                throw different(volume.files(), IndexEntry.offset(entry), "record key does not match the index");
             });
         }
     }

@@ -91,12 +91,12 @@ final class VolumeCopier {
                 store.delete(parameters.id, false);
                 throw new WorkCancelledException();
             } catch (WorkCancelledException gone) {
-                throw Status.CANCELLED.withDescription("the copy of volume " + parameters.id + " was cancelled").asException();
+                throw Status.CANCELLED.withDescription("copy of volume " + parameters.id + " was cancelled").asException();
             } catch (IOException broken) {
                 boolean vacuumed = status(parameters).getCompactionRevision() != status.getCompactionRevision();
                 if (tries == TRIES || !vacuumed) throw broken;
             }
-            LOG.info("volume {} was vacuumed on {} while it was copied; restarting the copy", parameters.id, parameters.source);
+            LOG.info("volume {} was vacuumed on {} during the copy; restarting", parameters.id, parameters.source);
         }
     }
 
@@ -106,14 +106,13 @@ final class VolumeCopier {
                     .withDeadlineAfter(STATUS_SECONDS, TimeUnit.SECONDS)
                     .readVolumeFileStatus(ReadVolumeFileStatusRequest.newBuilder().setVolumeId(parameters.id.bits()).build());
         } catch (StatusRuntimeException refused) {
-            throw ErrorCode.of(refused).asException(Status.UNKNOWN.withDescription("volume " + parameters.id + " cannot be copied from "
-                    + parameters.source + ": " + GrpcStatusText.of(refused.getStatus())));
+            throw ErrorCode.of(refused).asException(Status.UNKNOWN.withDescription("cannot copy volume " + parameters.id + " from " + parameters.source + ": " + GrpcStatusText.of(refused.getStatus())));
         }
     }
 
     private IncomingVolume reserve(CopyParameters parameters, ReadVolumeFileStatusResponse status) throws StatusException, IOException {
         if (status.getVolumeInfo().getFilesCount() > 0) {
-            throw failed("the data of volume " + parameters.id + " lie in a remote tier, which this release cannot copy");
+            throw failed("the data of volume " + parameters.id + " is in a remote tier, which this release cannot copy");
         }
         VolumeName name;
         DiskType type;
@@ -121,7 +120,7 @@ final class VolumeCopier {
             name = new VolumeName(new CollectionName(status.getCollection()), parameters.id);
             type = parameters.diskType.orElseGet(() -> new DiskType(status.getDiskType()));
         } catch (IllegalArgumentException wrong) {
-            throw failed(parameters.source + " describes volume " + parameters.id + " by invalid values: " + wrong.getMessage());
+            throw failed(parameters.source + " returned an invalid status for volume " + parameters.id + ": " + wrong.getMessage());
         }
         return switch (store.receive(name, type, status.getDatFileSize() + status.getIdxFileSize())) {
             case ReceiveResult.Receiving(var incoming) -> incoming;
@@ -153,10 +152,9 @@ final class VolumeCopier {
             FileFetcher.Transfer transfer)
             throws IOException {
         FileFetcher.Fetched fetched = files.fetch(parameters.source, request.build(), target, transfer)
-                .orElseThrow(() -> new IOException(parameters.source + " has no " + request.getExt() + " file of volume " + parameters.id));
+                .orElseThrow(() -> new IOException(parameters.source + " has no " + request.getExt() + " file for volume " + parameters.id));
         if (fetched.bytes() == request.getStopOffset()) return fetched;
-        throw new IOException("of " + request.getStopOffset() + " bytes of " + target.getFileName() + " " + parameters.source + " has sent "
-                + fetched.bytes());
+        throw new IOException(parameters.source + " sent " + fetched.bytes() + " of " + request.getStopOffset() + " bytes of " + target.getFileName());
     }
 
     /**
@@ -170,9 +168,9 @@ final class VolumeCopier {
         Optional<String> damage = damage(incoming, transfer.cancelled());
         if (damage.isEmpty()) return;
         if (!files.checksum(parameters.source, dat, transfer).equals(fetched.checksum())) {
-            throw new IOException("the copy of volume " + parameters.id + " from " + parameters.source + " is damaged: " + damage.get());
+            throw new IOException("the copy of volume " + parameters.id + " from " + parameters.source + " is corrupt: " + damage.get());
         }
-        LOG.warn("volume {} is damaged on {}, and so is its new copy: {}", parameters.id, parameters.source, damage.get());
+        LOG.warn("volume {} is corrupt on {}, and therefore in the new copy too: {}", parameters.id, parameters.source, damage.get());
     }
 
     private Optional<String> damage(IncomingVolume incoming, BooleanSupplier cancelled) throws IOException {

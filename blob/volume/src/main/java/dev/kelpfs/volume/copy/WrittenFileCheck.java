@@ -59,10 +59,10 @@ final class WrittenFileCheck implements AutoCloseable {
             step.get();
         } catch (ExecutionException failed) {
             if (failed.getCause() instanceof IOException cause) throw cause;
-            throw new IllegalStateException("a written file could not be checked", failed.getCause());
+            throw new IllegalStateException("failed to verify a written file", failed.getCause());
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while a written file was checked", stopping);
+            throw new IOException("interrupted while verifying a written file", stopping);
         }
     }
 
@@ -88,7 +88,7 @@ final class WrittenFileCheck implements AutoCloseable {
         while (checked < end) {
             piece.clear().limit((int) Math.min(piece.capacity(), end - checked));
             if (file.read(piece, checked) <= 0) {
-                throw new IOException("a file that was just written ends at " + checked + ", expected " + end);
+                throw new IOException("newly written file ends at " + checked + ", expected " + end);
             }
             checked += piece.position();
             sum.add(piece.flip());

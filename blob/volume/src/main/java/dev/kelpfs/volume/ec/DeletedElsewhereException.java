@@ -7,6 +7,6 @@ public final class DeletedElsewhereException extends IOException {
     private static final long serialVersionUID = 1L;
 
     DeletedElsewhereException(long keyBits) {
-        super("key " + Long.toHexString(keyBits) + " is deleted, as another server knows");
+        super("key " + Long.toHexString(keyBits) + " was deleted according to another server");
     }
 }

@@ -45,7 +45,7 @@ final class EcDeletions {
         VolumeId id = volume.id();
         if (!sealed.contains(id)) {
             if (hasPlainCopies.test(id)) {
-                throw new IOException("volume " + id + " is being erasure-coded, or no master can say that it is not; try again later");
+                throw new IOException("volume " + id + " is being erasure-coded, or no master is available to confirm otherwise; retry later");
             }
             sealed.add(id);
         }
@@ -62,7 +62,7 @@ final class EcDeletions {
             }
             deletions.awaitAll(TIMEOUT);
             if (deletions.responses().isEmpty()) {
-                throw new IOException("no other server with shards of volume " + id + " has noted the deletion: " + deletions.failures());
+                throw new IOException("no other shard holder of volume " + id + " recorded the deletion: " + deletions.failures());
             }
         }
     }

@@ -82,7 +82,7 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
     private final Runnable volumesChanged;
     private final FileFetcher files;
     private final long bytesPerSecond;
-    private final LongTaskThreads threads = new LongTaskThreads("pieces of work on shards are", MAX_CONCURRENT);
+    private final LongTaskThreads threads = new LongTaskThreads("shard operations are", MAX_CONCURRENT);
 
     /** @param bytesPerSecond rate limit for copies of shards whose request has none of its own; 0 for none */
     public EcRpcs(
@@ -195,7 +195,7 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
             volumesChanged.run();
             if (mounted != wanted) {
                 String missing = Arrays.toString(ShardBits.numbers(wanted & ~mounted));
-                throw failed("shards " + missing + " of volume " + name.id() + " are not found here");
+                throw failed("shards " + missing + " of volume " + name.id() + " not found on this server");
             }
             return VolumeEcShardsMountResponse.getDefaultInstance();
         });
@@ -216,7 +216,7 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
                 volumesChanged.run();
             } catch (IOException failed) {
                 if (id != 0) throw failed;
-                LOG.warn("Shards of volume {} are not served: {}", name, failed.getMessage());
+                LOG.warn("Not serving shards of volume {}: {}", name, failed.getMessage());
             }
         }
     }
@@ -241,15 +241,14 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
             EcVolume volume = coded(request.getVolumeId());
             long run = volume.parameters().encodeEpochNanos();
             if (request.getEncodeTsNs() != 0 && request.getEncodeTsNs() != run) {
-                throw failed("the shards of volume " + volume.id() + " here are of run " + run + ", asked for was "
-                        + request.getEncodeTsNs());
+                throw failed("the local shards of volume " + volume.id() + " are from encoder run " + run + ", but run " + request.getEncodeTsNs() + " was requested");
             }
             if (request.getFileKey() != 0 && volume.isDeleted(request.getFileKey())) {
                 call.onNext(VolumeEcShardReadResponse.newBuilder().setIsDeleted(true).build());
                 return volume;
             }
             if (!ShardBits.has(volume.shardBits(), request.getShardId() & 31)) {
-                throw failed("shard " + request.getShardId() + " of volume " + volume.id() + " is not found here");
+                throw failed("shard " + request.getShardId() + " of volume " + volume.id() + " not found on this server");
             }
             long end = Math.min(request.getOffset() + request.getSize(), volume.layout().shardBytes());
             for (long at = request.getOffset(); at < end; at += PIECE_BYTES) {
@@ -288,7 +287,7 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
             }
             EcVolume volume = coded(request.getVolumeId());
             if (!volume.name().collection().text().equals(request.getCollection())) {
-                throw failed("volume " + volume.id() + " is of collection \"" + volume.name().collection() + "\"");
+                throw failed("volume " + volume.id() + " belongs to collection \"" + volume.name().collection() + "\"");
             }
             int missing = ShardBits.first(volume.parameters().ratio().data()) & ~volume.shardBits();
             if (missing != 0) throw failed("missing shard " + Integer.numberOfTrailingZeros(missing) + " of volume " + volume.id());
@@ -345,7 +344,7 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
         VolumeId wanted = new VolumeId(id);
         Volume volume = store.volume(wanted).orElseThrow(() -> volumeNotFound("volume " + wanted + " not found"));
         if (volume.collection().text().equals(collection)) return volume;
-        throw failed("volume " + wanted + " is of collection \"" + volume.collection() + "\", asked for was \"" + collection + "\"");
+        throw failed("volume " + wanted + " belongs to collection \"" + volume.collection() + "\", but \"" + collection + "\" was requested");
     }
 
     private static VolumeName name(int id, String collection) throws StatusException {

@@ -39,7 +39,7 @@ final class EcScrub {
             int bodyBytes = IndexEntry.bodyBytes(entry);
             boolean inside = bodyBytes <= 0 || IndexEntry.offset(entry) + volume.parameters().version().recordBytes(bodyBytes) <= end;
             if ((ordered && inside) || wrong.size() == MAX_DETAILS) return;
-            wrong.add("key " + Long.toHexString(key) + (ordered ? " lies past the end of the shards" : " is out of order in the index"));
+            wrong.add("key " + Long.toHexString(key) + (ordered ? " extends past the end of the shards" : " is out of order in the index"));
         });
         return wrong;
     }
@@ -56,7 +56,7 @@ final class EcScrub {
         long[] counts = new long[2];
         List<String> details = new ArrayList<>();
         volume.forEachRow((_, key, entry) -> {
-            if (cancelled.getAsBoolean()) throw new IOException("the scrub of " + volume + " was cancelled");
+            if (cancelled.getAsBoolean()) throw new IOException("scrub of " + volume + " was cancelled");
             if (!IndexEntry.isLive(volume.find(key))) return;
             counts[0]++;
             // An empty file has no record, only a row in the index.

@@ -37,7 +37,7 @@ final class IndexRecovery {
         Set<ServerAddress> holders = new LinkedHashSet<>();
         for (List<ServerAddress> servers : locations.holdersNow(name.id()).values()) holders.addAll(servers);
         holders.removeIf(server -> server.http().equals(self.get()));
-        IOException last = new IOException("the index of the shards of volume " + name + " is missing, and no other server has shards");
+        IOException last = new IOException("the shard index of volume " + name + " is missing, and no other server has its shards");
         for (ServerAddress server : holders) {
             try {
                 store.receive(name, 0, EnumSet.allOf(EcFileKind.class), OptionalInt.empty(), Optional.empty(),

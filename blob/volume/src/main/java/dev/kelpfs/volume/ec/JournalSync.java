@@ -70,11 +70,11 @@ final class JournalSync {
     void await(EcVolume volume) throws IOException {
         try {
             if (!startComparison(volume).await(READ_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
-                LOG.warn("volume {} is read although not all servers have sent their deletions", volume.id());
+                LOG.warn("serving reads of volume {} before all servers have sent their deletions", volume.id());
             }
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while deletions were compared", stop);
+            throw new IOException("interrupted while syncing deletions", stop);
         }
     }
 
@@ -100,7 +100,7 @@ final class JournalSync {
                 pause = Duration.ofNanos(Math.min(2 * pause.toNanos(), LONGEST_PAUSE.toNanos()));
             }
         } catch (IOException | InterruptedException interrupted) {
-            LOG.debug("comparing the deletions of volume {} was interrupted", volume.id());
+            LOG.debug("deletion sync for volume {} was interrupted", volume.id());
         } finally {
             run.countDown();
         }
@@ -137,7 +137,7 @@ final class JournalSync {
             calls.awaitAll(longest);
             List<ServerAddress> responded = calls.responses();
             if (responded.size() < servers.size()) {
-                LOG.warn("not all servers have sent their deletions of volume {}: {}", volume.id(), calls.failures());
+                LOG.warn("not all servers sent their deletions for volume {}: {}", volume.id(), calls.failures());
             }
             return responded;
         }

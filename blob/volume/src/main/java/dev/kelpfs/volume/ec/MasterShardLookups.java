@@ -45,7 +45,7 @@ public record MasterShardLookups(
                         .lookupEcVolume(LookupEcVolumeRequest.newBuilder().setVolumeId(volume.bits()).build())));
             } catch (StatusRuntimeException failed) {
                 if (ErrorCode.of(failed) == ErrorCode.VOLUME_NOT_FOUND) return Optional.of(Map.of());
-                LOG.debug("shards of volume {} at master {}: {}", volume, master, GrpcStatusText.of(failed.getStatus()));
+                LOG.debug("shard lookup for volume {} on master {} failed: {}", volume, master, GrpcStatusText.of(failed.getStatus()));
             }
         }
         return Optional.empty();
@@ -65,7 +65,7 @@ public record MasterShardLookups(
                         .flatMap(disk -> disk.getVolumeInfosList().stream())
                         .anyMatch(plain -> plain.getId() == volume.bits());
             } catch (StatusRuntimeException failed) {
-                LOG.debug("copies of volume {} at master {}: {}", volume, master, GrpcStatusText.of(failed.getStatus()));
+                LOG.debug("replica lookup for volume {} on master {} failed: {}", volume, master, GrpcStatusText.of(failed.getStatus()));
             }
         }
         return true;

@@ -83,7 +83,7 @@ final class ParallelCalls<T> implements AutoCloseable {
             return answers.size() >= wanted;
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while shards were read", stop);
+            throw new IOException("interrupted while reading shards", stop);
         } finally {
             lock.unlock();
         }
@@ -97,7 +97,7 @@ final class ParallelCalls<T> implements AutoCloseable {
             while (running > 0 && left > 0) left = changed.awaitNanos(left);
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while other servers were called", stop);
+            throw new IOException("interrupted while calling other servers", stop);
         } finally {
             lock.unlock();
         }
@@ -117,7 +117,7 @@ final class ParallelCalls<T> implements AutoCloseable {
     String failures() {
         lock.lock();
         try {
-            return String.join("; ", failures) + (running > 0 ? "; " + running + " gave no answer in time" : "");
+            return String.join("; ", failures) + (running > 0 ? "; " + running + " timed out" : "");
         } finally {
             lock.unlock();
         }

@@ -101,7 +101,7 @@ public final class ShardBackup implements AutoCloseable {
         receive(answering.keySet().iterator().next(), name, 0, Set.of(EcFileKind.INDEX, EcFileKind.CHECKSUMS));
         receiveShards(name, answering, ratio(coding));
         coded.mount(name, -1);
-        EcVolume volume = coded.volume(name.id()).orElseThrow(() -> new IOException("the shards of volume " + name + " cannot be used"));
+        EcVolume volume = coded.volume(name.id()).orElseThrow(() -> new IOException("the shards of volume " + name + " are unusable"));
         long live = coded.decode(volume, (shard, offset, target) -> {
             if (!volume.readShard(shard, offset, target)) throw new IOException("shard " + shard + " of volume " + name + " is missing");
         }, () -> false);
@@ -120,7 +120,7 @@ public final class ShardBackup implements AutoCloseable {
                 last = away;
             }
         }
-        if (answering.isEmpty()) throw new IOException("no server sends volume " + name, last);
+        if (answering.isEmpty()) throw new IOException("failed to fetch volume " + name + " from any server", last);
         return answering;
     }
 
@@ -147,8 +147,7 @@ public final class ShardBackup implements AutoCloseable {
             }
         }
         if (Integer.bitCount(have) < ratio.data()) {
-            throw new IOException("of volume " + name + " only " + Integer.bitCount(have) + " shards can be read, needed are "
-                    + ratio.data() + (last == null ? "" : ": " + last.getMessage()), last);
+            throw new IOException("only " + Integer.bitCount(have) + " shards of volume " + name + " are readable, but " + ratio.data() + " are needed" + (last == null ? "" : ": " + last.getMessage()), last);
         }
         if ((ratio.dataBits() & ~have) != 0) store.shards().rebuild(name, false, () -> false);
     }
@@ -163,7 +162,7 @@ public final class ShardBackup implements AutoCloseable {
         try (DiskFile file = disk.open(journal, Open.READ)) {
             ByteBuffer keys = ByteBuffer.allocate((int) (file.size() / Long.BYTES * Long.BYTES));
             while (keys.hasRemaining()) {
-                if (file.read(keys, keys.position()) <= 0) throw new IOException(journal + " became shorter while it was read");
+                if (file.read(keys, keys.position()) <= 0) throw new IOException(journal + " was truncated while being read");
             }
             long[] deleted = new long[keys.capacity() / Long.BYTES];
             keys.flip().asLongBuffer().get(deleted);

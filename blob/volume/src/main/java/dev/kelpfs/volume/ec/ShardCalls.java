@@ -55,7 +55,7 @@ final class ShardCalls {
                 if (piece.getIsDeleted()) throw new DeletedElsewhereException(keyBits);
                 boolean sameRun = range.encodeEpochNanos == 0 || piece.getEncodeTsNs() == range.encodeEpochNanos;
                 if (!sameRun || piece.getData().size() > bytes.remaining()) {
-                    throw new IOException("shard " + range.shard + " at " + server + " is of another run of the encoder");
+                    throw new IOException("shard " + range.shard + " on " + server + " is from a different encoder run");
                 }
                 piece.getData().copyTo(bytes);
             }
@@ -63,7 +63,7 @@ final class ShardCalls {
             throw failed("shard " + range.shard, server, failed);
         }
         if (bytes.hasRemaining()) {
-            throw new IOException("shard " + range.shard + " at " + server + " ended " + bytes.remaining() + " bytes early");
+            throw new IOException("short read of shard " + range.shard + " on " + server + ": " + bytes.remaining() + " bytes missing");
         }
         return bytes.array();
     }
@@ -88,7 +88,7 @@ final class ShardCalls {
                     .scrubEcVolume(ScrubEcVolumeRequest.newBuilder()
                             .addVolumeIds(volume.bits()).setMode(VolumeScrubMode.CHECKSUM).build());
         } catch (StatusRuntimeException failed) {
-            throw failed("comparison of shards", server, failed);
+            throw failed("shard verification", server, failed);
         }
     }
 
@@ -98,6 +98,6 @@ final class ShardCalls {
     }
 
     private static IOException failed(String what, ServerAddress server, StatusRuntimeException failed) {
-        return new IOException(what + " at " + server + ": " + GrpcStatusText.of(failed.getStatus()), failed);
+        return new IOException(what + " on " + server + ": " + GrpcStatusText.of(failed.getStatus()), failed);
     }
 }

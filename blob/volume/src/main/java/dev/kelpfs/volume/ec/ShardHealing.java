@@ -86,13 +86,13 @@ final class ShardHealing {
             if (cancelled.getAsBoolean()) throw new WorkCancelledException();
         }));
         List<String> details = new ArrayList<>();
-        if (found.unknownBits() != 0) details.add("shards " + ShardCalls.text(found.unknownBits()) + " have no checksums to compare with");
+        if (found.unknownBits() != 0) details.add("shards " + ShardCalls.text(found.unknownBits()) + " have no checksums and cannot be verified");
         int broken = 0;
         for (DamagedBlock block : found.damaged()) {
-            String what = "shard " + block.shard() + " was damaged between " + block.offset() + " and " + (block.offset() + block.bytes());
+            String what = "shard " + block.shard() + " was corrupt between offsets " + block.offset() + " and " + (block.offset() + block.bytes());
             boolean restored = restore(volume, check, block);
             if (!restored) broken |= 1 << block.shard();
-            details.add(what + (restored ? ", and is restored" : ", and cannot be computed from others now"));
+            details.add(what + (restored ? " and has been repaired" : " and cannot currently be reconstructed from other shards"));
             LOG.warn("Volume {}: {}", volume.id(), details.getLast());
         }
         return new Result(broken, details);
@@ -169,7 +169,7 @@ final class ShardHealing {
                 if (!holder.http().equals(self.get())) calls.compareWithChecksums(holder, volume.id());
             }
         } catch (IOException | RuntimeException failed) {
-            LOG.warn("Volume {} has a damaged shard, which could not be restored: {}", volume.id(), failed.getMessage());
+            LOG.warn("Failed to repair a corrupt shard of volume {}: {}", volume.id(), failed.getMessage());
         }
     }
 }

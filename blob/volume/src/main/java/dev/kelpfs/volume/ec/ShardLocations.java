@@ -116,7 +116,7 @@ public final class ShardLocations {
         private Map<Integer, List<ServerAddress>> ask(@Nullable Found before) {
             long lookup = lookupsBegun.incrementAndGet();
             Optional<Map<Integer, List<ServerAddress>>> now = source.ask(volume);
-            if (now.isEmpty()) LOG.warn("no master responds, so the old locations of the shards of volume {} are used", volume);
+            if (now.isEmpty()) LOG.warn("no master is responding; using cached shard locations for volume {}", volume);
             Map<Integer, List<ServerAddress>> holders = now.orElse(before == null ? Map.of() : before.holders);
             found = new Found(holders, ticker.nanos(), lookup, now.isPresent());
             return holders;
@@ -144,7 +144,7 @@ public final class ShardLocations {
             return cache.computeIfAbsent(volume, CacheEntry::new).lookUpInsteadOf(wrong);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the lookup of the shards of volume " + volume + " was interrupted");
+            throw new InterruptedIOException("shard lookup for volume " + volume + " was interrupted");
         }
     }
 

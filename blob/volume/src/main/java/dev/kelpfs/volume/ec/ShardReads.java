@@ -49,8 +49,7 @@ final class ShardReads {
             try {
                 if (volume.readShard(shard, offset, target)) return;
             } catch (IOException failed) {
-                LOG.warn("shard {} of volume {} cannot be read here and is read from other servers:"
-                        + " {}", shard, volume.id(), failed.getMessage());
+                LOG.warn("failed to read local shard {} of volume {}; falling back to other servers: {}", shard, volume.id(), failed.getMessage());
                 target.position(start);
             }
             target.put(fetch(volume, keyBits, wanted(volume, shard, offset, target.remaining())));
@@ -89,7 +88,7 @@ final class ShardReads {
         } catch (DeletedElsewhereException deleted) {
             throw deleted;
         } catch (IOException failed) {
-            LOG.info("volume {}: {}; looking up its shards again", volume.id(), failed.getMessage());
+            LOG.info("volume {}: {}; refreshing its shard locations", volume.id(), failed.getMessage());
             return fetch(volume, keyBits, range, others(locations.holdersInsteadOf(volume.id(), known)));
         }
     }
@@ -109,7 +108,7 @@ final class ShardReads {
                 there = calls.await(1, READ_TIMEOUT);
             }
             if (there) return calls.responses().getFirst();
-            throw new IOException("shard " + range.shard() + " cannot be read at " + range.offset() + ": " + calls.failures());
+            throw new IOException("cannot read shard " + range.shard() + " at offset " + range.offset() + ": " + calls.failures());
         }
     }
 
@@ -143,9 +142,7 @@ final class ShardReads {
                 else if (holders.containsKey(shard)) calls.start(() -> new Piece(shard, readFrom(holders.get(shard), same, keyBits)));
             }
             if (!calls.await(ratio.data(), READ_TIMEOUT)) {
-                throw new IOException(calls.responses().size() + " of " + ratio.data()
-                        + " shards that are needed to make up for it answered; "
-                        + calls.failures());
+                throw new IOException("reconstruction needs " + ratio.data() + " shards, but only " + calls.responses().size() + " could be read; " + calls.failures());
             }
             return compute(ratio, range, calls.responses().subList(0, ratio.data()));
         }

@@ -139,14 +139,13 @@ final class ChunkedFiles {
         ContentSource content = openHere(volume.get(), id, chunk, path);
         if (content.bytes() == chunk.bytes()) return content;
         content.close();
-        throw new HttpException(500, "Read chunk needle error: " + id + " has " + content.bytes()
-                + " bytes, and the manifest says " + chunk.bytes());
+        throw new HttpException(500, "Read chunk needle error: " + id + " has " + content.bytes() + " bytes, but the manifest specifies " + chunk.bytes());
     }
 
     /** @throws HttpException 500 if the manifest has an invalid file id */
     static FileId id(ChunkManifest.Chunk chunk) {
         return chunk.id().orElseThrow(() -> new HttpException(
-                500, "the manifest names a chunk that is no file id: \"" + chunk.fileId() + "\""));
+                500, "invalid chunk file id in manifest: \"" + chunk.fileId() + "\""));
     }
 
     private ContentSource openHere(Volume volume, FileId id, ChunkManifest.Chunk chunk, ManifestPath path)
@@ -190,6 +189,6 @@ final class ChunkedFiles {
     }
 
     private static HttpException missing(FileId id) {
-        return new HttpException(500, "Read chunk needle error: [404] " + id + " is not on this server any more");
+        return new HttpException(500, "Read chunk needle error: [404] " + id + " is no longer on this server");
     }
 }

@@ -78,7 +78,7 @@ final class CodedFileReads {
             return deleted(readRequest, volume);
         } catch (DamagedRecordException | DamagedDataException damaged) {
             metrics.damagedRecord();
-            LOG.error("{} {}: a shard is damaged, reconstructing the file from others: {}", request.method(), request.rawPath(),
+            LOG.error("{} {}: corrupt shard, reconstructing the file from other shards: {}", request.method(), request.rawPath(),
                     damaged.getMessage());
         } catch (IOException failed) {
             return afterFailure(request, readRequest, failed);
@@ -111,7 +111,7 @@ final class CodedFileReads {
         try {
             volume.local().delete(readRequest.id().key().bits());
         } catch (IOException failed) {
-            LOG.warn("the deletion of {} could not be recorded here: {}", readRequest.id(), failed.getMessage());
+            LOG.warn("failed to record the deletion of {} locally: {}", readRequest.id(), failed.getMessage());
         }
         return notFound(readRequest);
     }
@@ -127,6 +127,6 @@ final class CodedFileReads {
         LOG.error("{} {} failed: {}", request.method(), request.rawPath(), failure.getMessage());
         Optional<Response> elsewhere = remoteReads.readIntactCopy(request, readRequest.id().volume());
         if (elsewhere.isPresent()) return elsewhere.get();
-        return Response.error(500, "this file cannot be read now, as too few shards of its volume can be; the server's log says more");
+        return Response.error(500, "file is unavailable because too few shards of its volume are readable; see the server log");
     }
 }

@@ -44,7 +44,7 @@ record DiskThreadPool(Executor threads) {
 
     /** The error for a full queue. */
     static HttpException busy() {
-        return new HttpException(503, "too many requests wait for this disk; try again in a moment");
+        return new HttpException(503, "disk queue is full; retry shortly");
     }
 
     private static IOException unwrapped(ExecutionException failed) {
@@ -52,7 +52,7 @@ record DiskThreadPool(Executor threads) {
             case IOException io -> io;
             case RuntimeException bug -> throw bug;
             case Error error -> throw error;
-            case null, default -> new IOException("a disk thread failed", failed.getCause());
+            case null, default -> new IOException("disk thread failed", failed.getCause());
         };
     }
 }

@@ -115,8 +115,7 @@ final class FileResponses {
             boolean inflates = compressed && (picture.isPresent() || !Gzip.isAcceptedBy(request));
             long share = InflateMemory.BYTES_PER_FILE + (file instanceof BufferedData ? file.bytes() : 0);
             if (inflates && !inflating.tryAcquire(share)) {
-                throw new HttpException(503, "too many files are being inflated for other clients; try again, or ask with"
-                        + " Accept-Encoding: gzip for the data as it is stored");
+                throw new HttpException(503, "too many concurrent decompressions; retry, or send Accept-Encoding: gzip to get the data" + " as stored");
             }
             transferred = true;
             ContentSource content = inflates ? inflated(file, share) : file;

@@ -43,14 +43,10 @@ public final class FileRoutes {
         VolumeMetrics metrics = services.metrics();
         InFlightLimiter downloads = limiter(services.limits().downloads(), metrics::downloadHeldBack);
         InFlightLimiter uploads = limiter(services.limits().uploads(), metrics::uploadHeldBack);
-        metrics.gauge("in_flight_download_size", "bytes of downloads in flight that count for the"
-                + " limit", out -> out.call((double) downloads.inFlightBytes()));
-        metrics.gauge("in_flight_upload_size", "bytes of uploads in flight that count for the"
-                + " limit", out -> out.call((double) uploads.inFlightBytes()));
-        metrics.gauge("concurrent_download_limit", "limit for bytes in flight; 0 for"
-                + " none", out -> out.call((double) services.limits().downloads().limitBytes()));
-        metrics.gauge("concurrent_upload_limit", "limit for bytes in flight; 0 for"
-                + " none", out -> out.call((double) services.limits().uploads().limitBytes()));
+        metrics.gauge("in_flight_download_size", "in-flight download bytes counted against the limit", out -> out.call((double) downloads.inFlightBytes()));
+        metrics.gauge("in_flight_upload_size", "in-flight upload bytes counted against the limit", out -> out.call((double) uploads.inFlightBytes()));
+        metrics.gauge("concurrent_download_limit", "limit on in-flight download bytes; 0 if unlimited", out -> out.call((double) services.limits().downloads().limitBytes()));
+        metrics.gauge("concurrent_upload_limit", "limit on in-flight upload bytes; 0 if unlimited", out -> out.call((double) services.limits().uploads().limitBytes()));
         RecordReads records = new RecordReads(services.volumes().store());
         reads = new NeedleReads(services, records, responses, elsewhere, downloads);
         RecordAppender appender = new RecordAppender(services);
@@ -84,7 +80,7 @@ public final class FileRoutes {
                 .fallback(HttpMethod.HEAD, reads)
                 .fallback(HttpMethod.OPTIONS, exchange -> options(exchange, "GET, OPTIONS"))
                 .fallback(exchange -> {
-                    throw new HttpException(405, "this port is for reading only; send it to the other port of this server");
+                    throw new HttpException(405, "this port is read-only; send the request to this server's main HTTP port");
                 });
     }
 

@@ -26,21 +26,21 @@ final class ManifestUpload {
                 InputStream json = upload.file().head().compressed() ? Gzip.inflating(data) : data) {
             long end = 0;
             for (ChunkManifest.Chunk chunk : share.read(json).chunks()) {
-                FileId id = chunk.id().orElseThrow(() -> refused("it names a chunk that is no file id: \"" + chunk.fileId() + "\""));
+                FileId id = chunk.id().orElseThrow(() -> refused("invalid chunk file id \"" + chunk.fileId() + "\""));
                 if (id.equals(upload.id())) throw refused("it lists itself as a chunk");
                 if (chunk.offset() != end) {
-                    throw refused("chunk " + id + " begins at byte " + chunk.offset() + ", expected " + end);
+                    throw refused("chunk " + id + " starts at byte " + chunk.offset() + ", expected " + end);
                 }
                 end += chunk.bytes();
             }
         } catch (IOException noManifest) {
-            throw refused(noManifest.getMessage() + "; send an ordinary file without cm=true");
+            throw refused(noManifest.getMessage() + "; omit cm=true to upload an ordinary file");
         } catch (HttpException refused) {
             throw refused.status() == BUSY ? refused : new HttpException(400, refused.reason());
         }
     }
 
     private static HttpException refused(String reason) {
-        return new HttpException(400, "cm=true says that this is a chunk manifest, which it cannot be: " + reason + "; nothing was stored");
+        return new HttpException(400, "invalid chunk manifest (cm=true): " + reason + "; nothing was stored");
     }
 }

@@ -11,6 +11,6 @@ final class MissingFile {
     private MissingFile() {}
 
     static Response response(VolumeId volume) {
-        return Response.error(404, "volume " + volume + " has no file of this id: it was deleted, has expired, or never existed");
+        return Response.error(404, "volume " + volume + " has no file with this id: it was deleted, has expired or never existed");
     }
 }

@@ -215,13 +215,12 @@ final class NeedleDeletes implements BlockingHandler {
             boolean expired = record.isExpired(EpochNanos.now(clock));
             return expired ? Optional.empty() : Optional.of(record);
         } catch (DamagedRecordException damaged) {
-            LOG.error("DELETE {}: the record is damaged: {}", request.rawPath(), damaged.getMessage());
-            throw new HttpException(500, "Deletion Failed: the record is damaged here, so that its cookie cannot be compared;"
-                    + " nothing was deleted. weed compact -dropUnreadable gives up such records of a volume");
+            LOG.error("DELETE {}: corrupt record: {}", request.rawPath(), damaged.getMessage());
+            throw new HttpException(500, "Deletion Failed: the record is corrupt on this server, so its cookie cannot be verified;" + " nothing was deleted. Run weed compact -dropUnreadable to drop a volume's corrupt records");
         } catch (IOException failed) {
             // A read error may be temporary, so the file must not be reported as deleted.
-            LOG.error("DELETE {}: the record cannot be read: {}", request.rawPath(), failed.getMessage());
-            throw new HttpException(500, "Deletion Failed: this server could not read the file; its log says more");
+            LOG.error("DELETE {}: failed to read the record: {}", request.rawPath(), failed.getMessage());
+            throw new HttpException(500, "Deletion Failed: could not read the file; see the server log");
         }
     }
 
@@ -247,7 +246,7 @@ final class NeedleDeletes implements BlockingHandler {
                 case DeleteResult.DiskFull(var detail) ->
                     throw new HttpException(500, "Deletion Failed: " + reasons.of(detail));
                 case DeleteResult.Busy _ ->
-                    throw new HttpException(503, "too many writes wait for this disk; try again in a moment");
+                    throw new HttpException(503, "too many queued writes for this disk; retry shortly");
             };
         } catch (IOException failed) {
             throw new HttpException(500, "Deletion Failed: " + reasons.of(failed.getMessage()));
@@ -281,7 +280,7 @@ final class NeedleDeletes implements BlockingHandler {
         return switch (replicas.delete(volume.id(), peerDelete.rawPath, peerDelete.token, peers)) {
             case ReplicationResult.Everywhere(long deletedBytes) -> deletedBytes;
             case ReplicationResult.Failed(var reason) -> throw new HttpException(
-                    500, "Deletion Failed: it is not deleted on all servers: " + reason + "; delete it again");
+                    500, "Deletion Failed: not deleted on all replicas: " + reason + "; retry the delete");
         };
     }
 }

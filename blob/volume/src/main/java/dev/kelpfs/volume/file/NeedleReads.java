@@ -74,8 +74,7 @@ final class NeedleReads implements EventLoopHandler {
         try {
             id = url.id();
         } catch (IllegalArgumentException noFileId) {
-            throw new HttpException(400, "the path names no file: " + noFileId.getMessage()
-                    + "; expected a volume id, a comma, key and cookie in hex, such as /3,01637037d6");
+            throw new HttpException(400, "invalid file id in path: " + noFileId.getMessage() + "; expected a volume id, a comma, and the key and cookie in hex, such as /3,01637037d6");
         }
         ReadRequest readRequest = new ReadRequest(url, id, ReadQuery.of(request));
         Optional<Volume> volume = store.volume(id.volume());
@@ -206,8 +205,8 @@ final class NeedleReads implements EventLoopHandler {
         LOG.error("{} {} failed: {}", request.method(), request.rawPath(), failure.getMessage());
         // The message contains local file names, so it goes only to the log.
         return Response.error(500, damaged
-                ? "this server's copy of the file is damaged, and no other copy could be read"
-                : "this server could not read the file; its log says more");
+                ? "this server's replica of the file is corrupt, and no other replica could be read"
+                : "could not read the file; see the server log");
     }
 
     private static boolean isDamage(IOException failure) {

@@ -67,7 +67,7 @@ final class NeedleStream implements NeedleContent {
         byte[] start = new byte[(int) Math.min(count, bytes() - from)];
         try (InputStream in = open(from)) {
             int got = in.readNBytes(start, 0, start.length);
-            if (got < start.length) throw new IOException("the data ends after " + got + " bytes");
+            if (got < start.length) throw new IOException("unexpected end of data after " + got + " bytes");
         }
         return start;
     }

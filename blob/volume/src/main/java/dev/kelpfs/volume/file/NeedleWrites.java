@@ -131,10 +131,10 @@ final class NeedleWrites implements EventLoopHandler {
         UploadFormat format = UploadFormat.of(request);
         Optional<Volume> volume = store.volume(id.volume());
         if (volume.isEmpty() && query.replicate()) {
-            throw new HttpException(500, "volume " + id.volume() + " is not on this server, so no copy can be stored here");
+            throw new HttpException(500, "volume " + id.volume() + " is not on this server; cannot store the replica");
         }
         if (volume.isEmpty() && coded.volume(id.volume()).isPresent()) {
-            throw new HttpException(500, "volume " + id.volume() + " is read only: it is erasure-coded; ask a master for another id");
+            throw new HttpException(500, "volume " + id.volume() + " is read only: it is erasure-coded; request a new file id from a master");
         }
         if (!query.replicate()) {
             UploadChecks.check(request, volume);

@@ -123,7 +123,7 @@ final class OpenRecords {
     void failed(FileId id, IOException reason) {
         metrics.readFailed();
         if (isDamage(reason)) metrics.damagedRecord();
-        LOG.error("reading {} failed: {}", id, reason.getMessage());
+        LOG.error("failed to read {}: {}", id, reason.getMessage());
         Optional<Volume> volume = store.volume(id.volume());
         if (isDamage(reason) && volume.isPresent() && volume.get().placement().copies() > 1) healing.request(id.volume(), id.key());
     }

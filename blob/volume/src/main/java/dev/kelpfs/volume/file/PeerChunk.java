@@ -33,7 +33,7 @@ record PeerChunk(PeerChunks peers, FileId id, long bytes, ManifestPath path) imp
             byte[] piece = new byte[PIECE_BYTES];
             for (long left = count; left > 0; ) {
                 int got = in.read(piece, 0, (int) Math.min(piece.length, left));
-                if (got < 0) throw new EOFException("chunk " + id + " ended " + left + " bytes early");
+                if (got < 0) throw new EOFException("chunk " + id + " is truncated: " + left + " bytes missing");
                 sink.write(ByteBuffer.wrap(piece, 0, got));
                 left -= got;
             }

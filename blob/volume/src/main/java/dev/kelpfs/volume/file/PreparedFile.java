@@ -131,15 +131,13 @@ record PreparedFile(List<ByteBuffer> data, boolean compressed, long plainBytes, 
                 digest.update(copy, 0, got);
                 plainBytes += got;
                 if (plainBytes > Gzip.MAX_PLAIN_BYTES) {
-                    throw new HttpException(400, "the gzip data inflates to more than " + Gzip.MAX_PLAIN_BYTES
-                            + " bytes, which is too large for one file; split it");
+                    throw new HttpException(400, "gzip data inflates to more than " + Gzip.MAX_PLAIN_BYTES + " bytes, which is too large for one file; split it");
                 }
                 // Lets other virtual threads run.
                 Thread.yield();
             }
         } catch (IOException notGzip) {
-            throw new HttpException(400, "Content-Encoding says gzip, and the data is none (" + notGzip.getMessage()
-                    + "); nothing was stored; send it without that header, or compress it first");
+            throw new HttpException(400, "Content-Encoding is gzip but the body is not valid gzip (" + notGzip.getMessage() + "); nothing was stored; remove the header or compress the body");
         }
         return new PreparedFile(upload.data(), true, plainBytes, checked(upload, digest.digest()));
     }
@@ -153,7 +151,7 @@ record PreparedFile(List<ByteBuffer> data, boolean compressed, long plainBytes, 
         String found = Base64.getEncoder().encodeToString(md5);
         if (!found.equals(upload.head().expectedMd5())) {
             throw new HttpException(
-                    400, "Content-MD5 is " + upload.head().expectedMd5() + ", but the data that came has " + found + "; send it again");
+                    400, "Content-MD5 mismatch: expected " + upload.head().expectedMd5() + ", computed " + found + "; retry the upload");
         }
         return found;
     }

@@ -144,14 +144,13 @@ final class RecordAppender {
 
     private HttpException refusal(AppendResult result, FileId id) {
         return switch (result) {
-            case AppendResult.Busy _ -> new HttpException(503, "too many writes wait for this disk; try again");
-            case AppendResult.WrongCookie _ -> refused("mismatching cookie " + id.cookie()
-                    + ": another file has this key; ask a master for an id of its own");
+            case AppendResult.Busy _ -> new HttpException(503, "too many pending writes for this disk; try again");
+            case AppendResult.WrongCookie _ -> refused("mismatching cookie " + id.cookie() + ": the key belongs to another file; request a new file id from a master");
             case AppendResult.ReadOnly(var reason) -> refused("volume " + id.volume() + " is read only: " + reason);
             case AppendResult.VolumeFull(var detail) -> refused("volume " + id.volume() + " is full: " + detail);
             case AppendResult.DiskFull(var detail) -> refused(detail);
-            case AppendResult.Unmounted _ -> refused("volume " + id.volume() + " was unmounted just now");
-            case AppendResult.Stored _, AppendResult.Unchanged _ -> throw new IllegalArgumentException(result + " is no refusal");
+            case AppendResult.Unmounted _ -> refused("volume " + id.volume() + " was just unmounted");
+            case AppendResult.Stored _, AppendResult.Unchanged _ -> throw new IllegalArgumentException(result + " is not a rejection");
         };
     }
 

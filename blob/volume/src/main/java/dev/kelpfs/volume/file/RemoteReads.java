@@ -54,7 +54,7 @@ final class RemoteReads {
     void read(Exchange exchange, VolumeId volume) {
         Request request = exchange.request();
         if (ForwardedRequest.is(request)) exchange.respond(ForwardedRequest.volumeIsAbsent());
-        else if (mode == ReadMode.LOCAL) exchange.respond(notFound(volume, "which serves only its own volumes (-readMode=local)"));
+        else if (mode == ReadMode.LOCAL) exchange.respond(notFound(volume, "which serves only local volumes (-readMode=local)"));
         else exchange.offload(slow -> respond(slow, volume));
     }
 
@@ -83,7 +83,7 @@ final class RemoteReads {
                 Optional<Response> intact = proxy.fetchUnlessRefused(request, holder);
                 if (intact.isPresent()) return intact;
             } catch (IOException failed) {
-                LOG.warn("{} {} could not be fetched: {}", request.method(), request.rawPath(), failed.getMessage());
+                LOG.warn("failed to proxy {} {}: {}", request.method(), request.rawPath(), failed.getMessage());
             }
         }
         return Optional.empty();
@@ -94,21 +94,20 @@ final class RemoteReads {
         // Not 404, which a client would take for a deleted file. Without masters, 404 is right: no other server can
         // have the volume.
         if (located instanceof LocationResult.Unknown(var reason) && locations != ReplicaLocator.WITHOUT_MASTER) {
-            throw new HttpException(503, "volume " + volume + " is not on this server, and nobody could say where it is: " + reason);
+            throw new HttpException(503, "volume " + volume + " is not on this server, and its location lookup failed: " + reason);
         }
         List<String> holders = others(located);
         if (!holders.isEmpty() && mode == ReadMode.PROXY) {
             Optional<Response> reply = fetched(request, volume, holders);
             // The volume may have been moved since the last lookup, so it is looked up again.
             if (reply.isEmpty()) reply = fetched(request, volume, others(locations.locate(volume)));
-            return reply.orElseGet(() -> Response.error(500, "volume " + volume
-                    + " is not on this server, and none of the servers that have it responded: " + String.join(", ", holders)));
+            return reply.orElseGet(() -> Response.error(500, "volume " + volume + " is not on this server, and none of its replicas responded: " + String.join(", ", holders)));
         }
         metrics.remoteRead(mode == ReadMode.PROXY ? "readProxyRequest" : "readRedirectRequest");
         if (!holders.isEmpty()) return redirect(request, holders.getFirst());
         metrics.remoteRead("emptyReadProxyLocaction");
         return notFound(volume, locations == ReplicaLocator.WITHOUT_MASTER
-                ? "which has no master to ask for another" : "and the master knows no server with it");
+                ? "which has no master to query" : "and the master has no location for it");
     }
 
     /** The other servers that have it, in random order. */
@@ -126,7 +125,7 @@ final class RemoteReads {
             try {
                 return Optional.of(proxy.fetch(request, holder));
             } catch (IOException failed) {
-                LOG.warn("{} {} could not be fetched: {}", request.method(), request.rawPath(), failed.getMessage());
+                LOG.warn("failed to proxy {} {}: {}", request.method(), request.rawPath(), failed.getMessage());
                 locations.forget(volume);
             }
         }
@@ -150,7 +149,6 @@ final class RemoteReads {
 
     private Response notFound(VolumeId volume, String reason) {
         metrics.fileNotFound();
-        return Response.error(404, "volume " + volume + " is not on this server, " + reason
-                + "; a master says where it is: /dir/lookup?volumeId=" + volume);
+        return Response.error(404, "volume " + volume + " is not on this server, " + reason + "; look up its location on a master: /dir/lookup?volumeId=" + volume);
     }
 }

@@ -69,7 +69,7 @@ final class ReplicaReceiver implements MessageHandler {
     /** Refuses the write, because the sender is not on the white list. */
     void refuse(Sender sender) {
         respond(sender, ticker.nanos(),
-                new ReplicaResponse(UNAUTHORIZED, "this address is not on the white list of the volume server"));
+                new ReplicaResponse(UNAUTHORIZED, "this address is not on the volume server's white list"));
     }
 
     private Write read(ByteBuf message, Sender sender, long now) {
@@ -79,11 +79,11 @@ final class ReplicaReceiver implements MessageHandler {
             FileId id = url.id();
             tokens.require(write.token(), url);
             Volume volume = store.volume(id.volume()).orElseThrow(() -> new HttpException(SERVER_FAULT,
-                    "volume " + id.volume() + " is not on this server, so no copy can be stored here"));
+                    "volume " + id.volume() + " is not on this server; cannot store the replica"));
             NeedleDraft record = recordOf(id, write);
             if (record.dataBytes() > fileLimitBytes) throw UploadBuffers.overLimit(fileLimitBytes);
             if (record.checksum() != write.checksum()) {
-                throw new HttpException(BAD_REQUEST, "the data was damaged on its way (wrong checksum); nothing was stored");
+                throw new HttpException(BAD_REQUEST, "data corrupted in transit (checksum mismatch); nothing was stored");
             }
             return new Write(id, volume, record, message, sender, now);
         } catch (IllegalArgumentException malformed) {
@@ -158,7 +158,7 @@ final class ReplicaReceiver implements MessageHandler {
             try {
                 sender.offload(this::appendAndRespond);
             } catch (RejectedExecutionException stopping) {
-                end(new ReplicaResponse(UNAVAILABLE, "this server is stopping"));
+                end(new ReplicaResponse(UNAVAILABLE, "server is shutting down"));
             }
         }
 
@@ -200,8 +200,8 @@ final class ReplicaReceiver implements MessageHandler {
                 end(new ReplicaResponse(refusal.status(), refusal.reason()));
                 return;
             }
-            LOG.error("a replica of {} could not be stored", id, reason);
-            end(new ReplicaResponse(SERVER_FAULT, "storing the file failed with an unexpected error; see the log of that server"));
+            LOG.error("failed to store replica of {}", id, reason);
+            end(new ReplicaResponse(SERVER_FAULT, "unexpected error while storing the file; see that server's log"));
         }
 
         private void end(ReplicaResponse response) {

@@ -132,7 +132,7 @@ final class ReplicaSender {
 
     private HttpException failed(String reason) {
         metrics.replicationFailed();
-        return new HttpException(500, "failed to write to replicas: " + reason + "; send the file again");
+        return new HttpException(500, "failed to write to replicas: " + reason + "; retry the upload");
     }
 
     /** An upload for the servers with the other replicas. */

@@ -14,10 +14,9 @@ import java.time.Duration;
  */
 record TokenVerifier(TokenKey key) {
     private static final Duration LIFE = Duration.ofSeconds(60);
-    private static final String SOURCE = "a master gives one with every id (/dir/assign), and for a file that exists by"
-            + " /dir/lookup?fileId=..., with &read=yes for reading: in the header Authorization of its answer; send that header here";
-    private static final String MISSING = "no jwt came, and this server asks for one: " + SOURCE;
-    private static final String WRONG = "wrong jwt: it has expired, is for another file, or is signed with another key; " + SOURCE;
+    private static final String SOURCE = "a master returns a token in the Authorization header of /dir/assign and, for existing files," + " /dir/lookup?fileId=... (add &read=yes for reads); send that header with this request";
+    private static final String MISSING = "missing jwt, which this server requires; " + SOURCE;
+    private static final String WRONG = "wrong jwt: expired, issued for another file, or signed with a different key; " + SOURCE;
 
     /** @throws HttpException 401 if tokens are required and the request has no valid one for this file */
     void require(Request request, FileUrl url) {

@@ -27,8 +27,7 @@ final class UploadChecks {
     static void requireNoConditions(Request request) {
         for (AsciiString condition : CONDITIONS) {
             if (request.headers().contains(condition)) {
-                throw new HttpException(NOT_BUILT, "volume servers check " + condition + " only when they read; nothing was changed;"
-                        + " a filer checks it when it writes, too");
+                throw new HttpException(NOT_BUILT, "volume servers support " + condition + " only on reads; nothing was changed; use a filer for conditional writes");
             }
         }
     }
@@ -41,8 +40,7 @@ final class UploadChecks {
     static void check(Request request, Optional<Volume> volume) {
         requireNoConditions(request);
         if (request.headers().contains(HttpHeaderNames.CONTENT_RANGE)) {
-            throw new HttpException(400, "Content-Range: a volume server stores whole files only; nothing was stored; a filer changes"
-                    + " parts of files (?offset=)");
+            throw new HttpException(400, "Content-Range: volume servers store whole files only; nothing was stored;" + " use a filer for partial writes (?offset=)");
         }
         if (volume.isEmpty() || request.rawQuery().isEmpty()) return;
         request.parameter("collection").filter(name -> !name.isEmpty() && !name.equals(volume.get().collection().text()))
@@ -60,10 +58,9 @@ final class UploadChecks {
         Ttl limit = volume.ttl();
         boolean isForEver = query.ttl().isNone() && !request.parameter("ttl").orElse("").isEmpty();
         if (limit.isNone() || (!isForEver && query.ttl().duration().compareTo(limit.duration()) <= 0)) return;
-        String hint = isForEver ? "for ever; nothing was stored; ask a master for an id without a time to live"
-                : query.ttl() + "; nothing was stored; ask a master for an id with it: /dir/assign?ttl=" + query.ttl();
-        throw new HttpException(400, "volume " + volume.id() + " expires with all its files after " + limit + ", and the file should live "
-                + hint);
+        String hint = isForEver ? "unlimited; nothing was stored; request a file id without a TTL from a master"
+                : query.ttl() + "; nothing was stored; request a matching file id from a master: /dir/assign?ttl=" + query.ttl();
+        throw new HttpException(400, "volume " + volume.id() + " and all its files expire after " + limit + ", but the requested TTL is " + hint);
     }
 
     private static boolean isPlacement(String text, ReplicaPlacement placement) {
@@ -75,8 +72,7 @@ final class UploadChecks {
     }
 
     private static void refuse(Volume volume, String parameter, String asked, String found) {
-        throw new HttpException(400, "volume " + volume.id() + " has " + parameter + " \"" + found + "\", not \"" + asked
-                + "\"; nothing was stored; ask a master for an id with it: /dir/assign?" + parameter + "=" + asked);
+        throw new HttpException(400, "volume " + volume.id() + " has " + parameter + " \"" + found + "\", not \"" + asked + "\"; nothing was stored; request a matching file id from a master: /dir/assign?" + parameter + "=" + asked);
     }
 
     /**
@@ -86,13 +82,11 @@ final class UploadChecks {
      */
     static void checkEmpty(NeedleUpload upload) {
         if (upload.hasMetadata()) {
-            throw new HttpException(400, "an empty file keeps no Seaweed-, Content-Encoding and Content-Language headers; nothing was"
-                    + " stored; send it without them, or with a byte of data");
+            throw new HttpException(400, "an empty file cannot have Seaweed-, Content-Encoding or Content-Language headers;" + " nothing was stored; remove them or send at least one byte");
         }
         boolean expires = upload.query().ttl().isNone() || upload.volume().filter(volume -> volume.ttl().isNone()).isEmpty();
         if (!expires) {
-            throw new HttpException(400, "an empty file expires only with its volume; nothing was stored; ask a master for an id with"
-                    + " this ttl: /dir/assign?ttl=" + upload.query().ttl());
+            throw new HttpException(400, "an empty file can only expire with its volume; nothing was stored;" + " request a file id with this TTL from a master: /dir/assign?ttl=" + upload.query().ttl());
         }
     }
 }

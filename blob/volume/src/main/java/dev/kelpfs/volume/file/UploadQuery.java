@@ -65,14 +65,13 @@ record UploadQuery(long modifiedEpochSeconds, boolean hasTime, Ttl ttl, boolean 
         } catch (NumberFormatException noTime) {
             if (replicate) return 0;
         }
-        throw new HttpException(400, "ts is the modification time in seconds since 1970, at least 1, got \"" + text
-                + "\"; nothing was stored");
+        throw new HttpException(400, "ts must be a modification time in seconds since the epoch (at least 1), got \"" + text + "\"; nothing was stored");
     }
 
     private static boolean flag(String name, String text, boolean replicate) {
         if (BooleanParameter.isTrue(text)) return true;
         if (text.isEmpty() || replicate || BooleanParameter.isFalse(text)) return false;
-        throw new HttpException(400, name + " is true or false, got \"" + text + "\"; nothing was stored");
+        throw new HttpException(400, name + " must be true or false, got \"" + text + "\"; nothing was stored");
     }
 
     private static Ttl ttl(String text, boolean replicate) {

@@ -23,7 +23,7 @@ final class UploadResponses {
         return switch (result) {
             case AppendResult.Stored stored -> stored(upload, stored.checksum());
             case AppendResult.Unchanged unchanged -> tagged(Response.of(204), NeedleChecksum.etag(unchanged.checksum()), upload);
-            default -> throw new IllegalArgumentException(result + " is a refusal");
+            default -> throw new IllegalArgumentException(result + " is a rejection");
         };
     }
 

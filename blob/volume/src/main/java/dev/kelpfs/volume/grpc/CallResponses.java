@@ -54,12 +54,12 @@ public final class CallResponses {
         } catch (ClientGoneException gone) {
             return Optional.of(Status.CANCELLED.withDescription(gone.getMessage()).asException());
         } catch (IOException disk) {
-            LOG.error("a gRPC call failed with a disk error: {}", disk.getMessage());
+            LOG.error("gRPC call failed with an I/O error: {}", disk.getMessage());
             // If a call to another server caused the failure, its code is passed on.
             return Optional.of(ErrorCode.of(disk).asException(Status.UNKNOWN.withDescription(String.valueOf(disk.getMessage()))));
         } catch (Exception bug) {
-            LOG.error("a gRPC call failed", bug);
-            return Optional.of(Status.INTERNAL.withDescription("internal error; the server's log says more").asException());
+            LOG.error("gRPC call failed", bug);
+            return Optional.of(Status.INTERNAL.withDescription("internal error; see the server log for details").asException());
         }
     }
 }

@@ -48,12 +48,10 @@ record ClusterAffinity(String cluster, long heardNanos) {
     Verdict decide(ServerAddress leader, String other, boolean given, String file, long nowNanos) {
         String who = "master " + leader.http() + " leads cluster " + other + ", but this server belongs to cluster " + cluster;
         if (!given) {
-            return new Verdict.Refuse(who + " and was not told of that master; to move it to cluster " + other
-                    + ", stop it, remove " + file + " and start it with the address of that master");
+            return new Verdict.Refuse(who + " and is not configured with that master; to move it to cluster " + other + ", stop it, remove " + file + " and restart it with that master's address");
         }
         if (nowNanos - heardNanos < TIMEOUT.toNanos()) {
-            return new Verdict.Refuse(who + "; it follows that master when none of its own has answered for "
-                    + TIMEOUT.toSeconds() + " s; to move it at once, stop it, remove " + file + " and start it again");
+            return new Verdict.Refuse(who + "; it will switch once its own masters have been unresponsive for " + TIMEOUT.toSeconds() + " s; to move it now, stop it, remove " + file + " and restart it");
         }
         return new Verdict.Follow();
     }

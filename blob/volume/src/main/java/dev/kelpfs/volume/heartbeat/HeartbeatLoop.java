@@ -156,7 +156,7 @@ public final class HeartbeatLoop implements AutoCloseable {
         }
         try {
             if (!finished.await(FAREWELL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-                LOG.warn("deregistering at the master took more than {} s", FAREWELL_TIMEOUT.toSeconds());
+                LOG.warn("deregistration from the master timed out after {} s", FAREWELL_TIMEOUT.toSeconds());
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -182,8 +182,7 @@ public final class HeartbeatLoop implements AutoCloseable {
                 if (!refusal.isEmpty()) {
                     boolean waitsLong = !selector.waitFirst().isZero();
                     selector = selector.failed();
-                    if (waitsLong && !reported) LOG.warn("master {} gets no heartbeats: {}; next is"
-                            + " {}", address, refusal, selector.address());
+                    if (waitsLong && !reported) LOG.warn("not sending heartbeats to master {}: {}; trying {} next", address, refusal, selector.address());
                     reported |= waitsLong;
                     unreachable = true;
                     continue;
@@ -209,29 +208,28 @@ public final class HeartbeatLoop implements AutoCloseable {
                     }
                     case Ended.NamedLeader(var leader) -> {
                         // During an election, masters may name the lost leader many times a second.
-                        if (!named.equals(Optional.of(leader))) LOG.info("master {} names {} as leader", address, leader);
+                        if (!named.equals(Optional.of(leader))) LOG.info("master {} reports {} as the leader", address, leader);
                         named = Optional.of(leader);
                         selector = selector.redirectedTo(leader);
                     }
                     case Ended.DirectoriesTaken(var uuids) -> {
                         selector = selector.duplicate();
-                        LOG.error("master {} says that another server serves the directories {}", address, uuids);
+                        LOG.error("master {} reports that another server is serving directories {}", address, uuids);
                         if (selector.mustStop()) {
-                            fatal.accept("another volume server serves the same data directories (" + uuids
-                                    + "); stop it, or give this one other directories");
+                            fatal.accept("another volume server is serving the same data directories (" + uuids + "); stop it, or configure different directories for this server");
                             return;
                         }
                     }
                     case Ended.NoResponse(var time) -> {
                         unanswered++;
                         selector = selector.failed();
-                        if (!reported) LOG.warn("no master at {}: no answer within {} s; next is {}", address, time.toSeconds(),
+                        if (!reported) LOG.warn("master {} unavailable: no response within {} s; trying {} next", address, time.toSeconds(),
                                 selector.address());
                         reported = true;
                     }
                     case Ended.Lost(var reason) -> {
                         selector = stream.wasAccepted() ? selector.again() : selector.failed();
-                        if (!reported) LOG.warn("no master at {}: {}; next is {}", address, reason, selector.address());
+                        if (!reported) LOG.warn("master {} unavailable: {}; trying {} next", address, reason, selector.address());
                         reported = true;
                     }
                 }
@@ -242,7 +240,7 @@ public final class HeartbeatLoop implements AutoCloseable {
     }
 
     private void accepted(ServerAddress address) {
-        LOG.info("announced to master {}", address);
+        LOG.info("registered with master {}", address);
         lock.lock();
         try {
             master = Optional.of(address);

@@ -130,13 +130,13 @@ final class HeartbeatStream {
             ended = run(out, onAccepted);
         } catch (RuntimeException bug) {
             // Reconnects after a bug too: a server without heartbeats would be worse.
-            LOG.error("the heartbeat stream to master {} failed", address, bug);
-            ended = new Ended.Lost("this server failed in it: " + bug.getMessage());
+            LOG.error("heartbeat stream to master {} failed", address, bug);
+            ended = new Ended.Lost("internal error on this server: " + bug.getMessage());
         }
         switch (ended) {
             case Ended.Stopped _ -> farewell(out);
             case Ended.NamedLeader _, Ended.DirectoriesTaken _, Ended.Lost _, Ended.NoResponse _ ->
-                out.onError(Status.CANCELLED.withDescription("this stream has ended").asRuntimeException());
+                out.onError(Status.CANCELLED.withDescription("heartbeat stream ended").asRuntimeException());
         }
         return ended;
     }
@@ -171,7 +171,7 @@ final class HeartbeatStream {
         } catch (InterruptedException interrupted) {
             return new Ended.Stopped();
         } catch (IllegalStateException alreadyEnded) {
-            return new Ended.Lost("the stream ended while a heartbeat was sent");
+            return new Ended.Lost("stream closed while sending a heartbeat");
         }
     }
 
@@ -196,7 +196,7 @@ final class HeartbeatStream {
             try {
                 leader = ServerAddress.parse(answer.getLeader());
             } catch (IllegalArgumentException noAddress) {
-                return new Ended.Lost("it names a leader that is no address: " + noAddress.getMessage());
+                return new Ended.Lost("invalid leader address in response: " + noAddress.getMessage());
             }
             if (!leader.isSameServer(address)) return new Ended.NamedLeader(leader);
         }
@@ -259,7 +259,7 @@ final class HeartbeatStream {
     private final class Responses implements StreamObserver<HeartbeatResponse> {
         @Override
         public void onNext(HeartbeatResponse answer) {
-            if (!events.offer(new Event.Response(answer))) end("it sends answers faster than they can be read");
+            if (!events.offer(new Event.Response(answer))) end("response queue overflow");
         }
 
         @Override
@@ -271,7 +271,7 @@ final class HeartbeatStream {
 
         @Override
         public void onCompleted() {
-            end("it closed the stream");
+            end("stream closed by the master");
         }
 
         private void end(String reason) {

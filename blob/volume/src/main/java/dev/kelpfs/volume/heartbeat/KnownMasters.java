@@ -54,7 +54,7 @@ public final class KnownMasters {
                 else if (!line.isBlank()) masters.add(ServerAddress.parse(line.strip()));
             }
         } catch (IOException | IllegalArgumentException unreadable) {
-            LOG.warn("{} cannot be read, so only the masters of the command line are known: {}", file, unreadable.getMessage());
+            LOG.warn("cannot read {}; using only the masters from the command line: {}", file, unreadable.getMessage());
             return Content.NOTHING;
         }
         return new Content(cluster, masters);
@@ -89,7 +89,7 @@ public final class KnownMasters {
             disk.rename(temporary, file);
             disk.syncDirectory(Objects.requireNonNull(file.getParent()));
         } catch (IOException failed) {
-            LOG.warn("The list of masters could not be written to {}: {}", file, failed.getMessage());
+            LOG.warn("Failed to write the master list to {}: {}", file, failed.getMessage());
         }
     }
 }

@@ -133,7 +133,7 @@ final class LeaderWatcher implements AutoCloseable {
         try {
             String reason = foreignClusterReason(master);
             // No watched master has named it, so its cluster must be asked for first.
-            if (!reason.isEmpty() && learn(List.of(master))) LOG.info("Asking master {} which cluster it belongs to", master);
+            if (!reason.isEmpty() && learn(List.of(master))) LOG.info("Querying the cluster id of master {}", master);
             return reason;
         } finally {
             lock.unlock();
@@ -154,8 +154,8 @@ final class LeaderWatcher implements AutoCloseable {
         if (!affinity.isBound() || observed.isSeaweed(master)) return "";
         String cluster = observed.clusterOf(master).orElse("");
         if (affinity.isOwn(cluster)) return "";
-        if (cluster.isEmpty()) return "it has not said that it belongs to cluster " + affinity.cluster();
-        return "it belongs to cluster " + cluster + ", and this server to cluster " + affinity.cluster();
+        if (cluster.isEmpty()) return "it has not confirmed membership in cluster " + affinity.cluster();
+        return "it belongs to cluster " + cluster + ", but this server belongs to cluster " + affinity.cluster();
     }
 
     @GuardedBy("lock")
@@ -238,7 +238,7 @@ final class LeaderWatcher implements AutoCloseable {
             leader = address(view.getLeader());
             self = address(view.getSelf());
         } catch (IllegalArgumentException noAddress) {
-            LOG.warn("A master sent an invalid address of another one: {}", noAddress.getMessage());
+            LOG.warn("A master reported an invalid master address: {}", noAddress.getMessage());
             return;
         }
         boolean follows;
@@ -300,14 +300,13 @@ final class LeaderWatcher implements AutoCloseable {
         boolean given = observed.isGiven(leader.get());
         return switch (affinity.decide(leader.get(), view.getClusterId(), given, known.path(), ticker.nanos())) {
             case Verdict.Refuse(var reason) -> {
-                if (!reason.equals(refusal)) LOG.warn("This server does not follow a master: {}", reason);
+                if (!reason.equals(refusal)) LOG.warn("Not following master: {}", reason);
                 refusal = reason;
                 refusedNanos = ticker.nanos();
                 yield false;
             }
             case Verdict.Follow() -> {
-                LOG.warn("No master of cluster {} has responded for {} s, so this server now follows master {} and belongs to"
-                        + " cluster {}", affinity.cluster(), ClusterAffinity.TIMEOUT.toSeconds(), leader.get(), view.getClusterId());
+                LOG.warn("No master of cluster {} has responded for {} s; now following master {} in cluster {}", affinity.cluster(), ClusterAffinity.TIMEOUT.toSeconds(), leader.get(), view.getClusterId());
                 refusal = "";
                 term = -1;
                 // Masters that belong only to the old cluster are removed, which ends their threads.

@@ -96,11 +96,11 @@ public final class CachedLocations implements ReplicaLocator {
     }
 
     private void complete(VolumeId volume, CompletableFuture<LocationResult> lookup) {
-        LocationResult result = new LocationResult.Unknown("looking the volume up failed in this server; its log says more");
+        LocationResult result = new LocationResult.Unknown("internal error during volume lookup; see this server's log");
         try {
             result = remembered(volume, source.ask(volume), lookup);
         } catch (RuntimeException bug) {
-            LOG.error("looking volume {} up failed", volume, bug);
+            LOG.error("lookup of volume {} failed", volume, bug);
         } finally {
             lookups.remove(volume, lookup);
             lookup.complete(result);
@@ -116,7 +116,7 @@ public final class CachedLocations implements ReplicaLocator {
         }
         CacheEntry last = cache.getIfPresent(volume);
         boolean usable = last != null && last.answer instanceof LocationResult.At && ticker.since(last.sinceNanos).compareTo(MAX_AGE) < 0;
-        LOG.warn("volume {} could not be looked up: {}{}", volume, reason, usable ? "; using the old locations" : "");
+        LOG.warn("failed to look up volume {}: {}{}", volume, reason, usable ? "; using stale locations" : "");
         if (last == null || !usable) return answer;
         cache.put(volume, new CacheEntry(last.answer, now, last.sinceNanos));
         return last.answer;

@@ -12,7 +12,7 @@ public sealed interface LocationResult {
     record At(List<ReplicaLocation> holders) implements LocationResult {
         public At {
             holders = List.copyOf(holders);
-            if (holders.isEmpty()) throw new IllegalArgumentException("a volume that is somewhere has a holder");
+            if (holders.isEmpty()) throw new IllegalArgumentException("at least one location is required");
         }
     }
 

@@ -44,7 +44,7 @@ public record MasterLookups(
         current.get().ifPresent(masters::add);
         masters.addAll(others.get());
         long startNanos = ticker.nanos();
-        String reason = "there is no master to ask";
+        String reason = "no master available";
         for (ServerAddress master : masters) {
             Duration left = TIMEOUT.minus(ticker.since(startNanos));
             if (!left.isPositive()) break;
@@ -53,7 +53,7 @@ public record MasterLookups(
             } catch (StatusRuntimeException failed) {
                 reason = "master " + master + ": " + GrpcStatusText.of(failed.getStatus());
             } catch (IllegalArgumentException noAddress) {
-                reason = "master " + master + " gave an address that cannot be read: " + noAddress.getMessage();
+                reason = "master " + master + " returned an invalid address: " + noAddress.getMessage();
             }
         }
         return new LocationResult.Unknown(reason);

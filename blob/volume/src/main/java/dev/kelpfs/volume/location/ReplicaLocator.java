@@ -10,7 +10,7 @@ public interface ReplicaLocator {
     ReplicaLocator WITHOUT_MASTER = new ReplicaLocator() {
         @Override
         public LocationResult locate(VolumeId volume) {
-            return new LocationResult.Unknown("this server has no master to ask; start it with -master");
+            return new LocationResult.Unknown("no master is configured; start this server with -master");
         }
 
         @Override

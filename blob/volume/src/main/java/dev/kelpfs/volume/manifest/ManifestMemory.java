@@ -51,7 +51,7 @@ public final class ManifestMemory {
             bytes += more;
             if (used <= totalBytes || used == bytes) return;
             close();
-            throw new HttpException(503, "too many large files are being put together for other clients; try again in a moment");
+            throw new HttpException(503, "too many concurrent reads of large chunked files; try again shortly");
         }
 
         @Override

@@ -84,7 +84,7 @@ public final class PeerChunks implements AutoCloseable {
      */
     public InputStream open(FileId chunk, long from, long count, long whole, ManifestPath path)
             throws IOException, InterruptedException {
-        String reason = "File Not Found: nobody is known to hold volume " + chunk.volume();
+        String reason = "File Not Found: no known location for volume " + chunk.volume();
         for (String holder : shuffledHolders(chunk)) {
             HttpRequest.Builder request = request(holder, chunk, path, keys.read());
             boolean part = from > 0 || count < whole;
@@ -96,7 +96,7 @@ public final class PeerChunks implements AutoCloseable {
                 if (given && announced == count) return new StallDetectingStream(answer.body(), ticker);
                 answer.body().close();
                 reason = "Read chunk needle error: [" + answer.statusCode() + "] " + url(holder, chunk)
-                        + (given ? " gave " + announced + " bytes, expected " + count : "");
+                        + (given ? " returned " + announced + " bytes, expected " + count : "");
             } catch (IOException unreachable) {
                 reason = "Read chunk needle error: " + url(holder, chunk) + ": " + unreachable;
             }
@@ -124,7 +124,7 @@ public final class PeerChunks implements AutoCloseable {
                     delete(chunk, path).ifPresent(reason -> failure.set(Optional.of(reason)));
                 }
             } catch (InterruptedException stopped) {
-                failure.set(Optional.of("the server stops"));
+                failure.set(Optional.of("server is shutting down"));
             }
         };
         List<Thread> deleters = new ArrayList<>();
@@ -136,7 +136,7 @@ public final class PeerChunks implements AutoCloseable {
     }
 
     private Optional<String> delete(FileId chunk, ManifestPath path) throws InterruptedException {
-        String reason = "nobody is known to hold volume " + chunk.volume();
+        String reason = "no known location for volume " + chunk.volume();
         for (String holder : shuffledHolders(chunk)) {
             try {
                 HttpResponse<String> answer =

@@ -37,12 +37,12 @@ public final class ReplicationMetrics {
 
     ReplicationMetrics(VolumeMetrics metrics) {
         Counter operations =
-                metrics.counter("replication_operations_total", "changes passed on to the other copies", "operation", "result");
+                metrics.counter("replication_operations_total", "writes and deletes sent to other replicas", "operation", "result");
         Histogram times =
-                metrics.histogram("replication_seconds", "time until all other copies have answered", "operation");
-        targets = metrics.histogram("replication_targets", "servers that a change is passed on to", TARGET_BOUNDS);
+                metrics.histogram("replication_seconds", "time until all other replicas have responded", "operation");
+        targets = metrics.histogram("replication_targets", "number of servers each change is replicated to", TARGET_BOUNDS);
         failures = metrics.counter(
-                "replication_failures_total", "servers that did not apply a write or deletion", "operation", "reason");
+                "replication_failures_total", "writes and deletes that failed on a replica", "operation", "reason");
         for (Operation operation : Operation.values()) {
             successes.put(operation, operations.labelValues(operation.label, "success"));
             losses.put(operation, operations.labelValues(operation.label, "failure"));

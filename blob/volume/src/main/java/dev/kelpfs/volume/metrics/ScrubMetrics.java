@@ -16,9 +16,9 @@ public final class ScrubMetrics {
     /** Registers the metrics; once for each server. */
     public ScrubMetrics(VolumeMetrics metrics, InstantSource clock) {
         this.clock = clock;
-        broken = metrics.plainCounter("scrub_volume_failures", "damaged volumes found by scrubs");
-        healed = metrics.counter("healed_records", "damaged records that were restored from other copies");
-        metrics.gauge("scrub_last_time_seconds", "when the last scrub ended", out -> lastEpochSeconds.forEach(
+        broken = metrics.plainCounter("scrub_volume_failures", "corrupt volumes found by scrubs");
+        healed = metrics.counter("healed_records", "corrupt records repaired from other replicas");
+        metrics.gauge("scrub_last_time_seconds", "completion time of the last scrub", out -> lastEpochSeconds.forEach(
                 (mode, seconds) -> out.call(seconds, mode)), "mode");
     }
 

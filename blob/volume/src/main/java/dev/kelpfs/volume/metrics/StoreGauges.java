@@ -13,8 +13,8 @@ public final class StoreGauges {
     private StoreGauges() {}
 
     public static void register(VolumeMetrics metrics, Store store, long startEpochSeconds) {
-        metrics.gauge("start_time_seconds", "when the server was started", out -> out.call((double) startEpochSeconds));
-        metrics.gauge("max_volumes", "maximum number of volumes in all directories", out -> out.call(
+        metrics.gauge("start_time_seconds", "server start time", out -> out.call((double) startEpochSeconds));
+        metrics.gauge("max_volumes", "maximum number of volumes across all directories", out -> out.call(
                 store.report().directories().stream().mapToInt(DirectoryReport::effectiveMaxVolumes).sum()));
         metrics.gauge("volumes", "mounted volumes",
                 out -> byCollection(store.report(), volume -> 1)
@@ -24,7 +24,7 @@ public final class StoreGauges {
                 out -> byCollection(store.report(), volume -> volume.readOnly() ? 1 : 0)
                         .forEach((collection, count) -> out.call(count, collection, "IsReadOnly")),
                 "collection", "type");
-        metrics.gauge("total_disk_size", "bytes of volumes",
+        metrics.gauge("total_disk_size", "total size of volumes in bytes",
                 out -> {
                     StoreReport report = store.report();
                     byCollection(report, VolumeReport::datBytes)
@@ -33,7 +33,7 @@ public final class StoreGauges {
                             .forEach((collection, bytes) -> out.call(bytes, collection, "deleted_bytes"));
                 },
                 "collection", "type");
-        metrics.gauge("resource", "space of the disks",
+        metrics.gauge("resource", "disk space",
                 out -> store.report().directories().forEach(directory -> {
                     String name = directory.path().toString();
                     out.call((double) directory.space().totalBytes(), name, "all");

@@ -12,9 +12,9 @@ public final class VacuumMetrics {
     private final Histogram seconds;
 
     VacuumMetrics(VolumeMetrics metrics) {
-        compactions = metrics.plainCounter("vacuuming_compact_count", "compactions that ended");
-        commits = metrics.plainCounter("vacuuming_commit_count", "compacted volumes to be put in place");
-        seconds = metrics.histogram("vacuuming_seconds", "time that steps of vacuums took", "type");
+        compactions = metrics.plainCounter("vacuuming_compact_count", "finished compactions");
+        commits = metrics.plainCounter("vacuuming_commit_count", "commit attempts for compacted volumes");
+        seconds = metrics.histogram("vacuuming_seconds", "duration of vacuum steps", "type");
     }
 
     public void compacted(boolean success, long nanos) {

@@ -37,11 +37,11 @@ public final class VolumeMetrics {
         replication = new ReplicationMetrics(this);
         vacuums = new VacuumMetrics(this);
         localWriteSeconds = requests.secondsOf("writeToLocalDisk");
-        events = counter("handler_total", "what happened inside handlers", "type");
-        disconnections = plainCounter("master_disconnections", "streams to a master that ended");
-        readFailures = plainCounter("file_read_failures", "reads that failed for another reason than a missing file");
-        invalidNeedles = plainCounter("file_read_invalid_needles", "records whose content is damaged");
-        writeFailures = plainCounter("file_write_failures", "writes that failed");
+        events = counter("handler_total", "request handler events", "type");
+        disconnections = plainCounter("master_disconnections", "disconnections from a master");
+        readFailures = plainCounter("file_read_failures", "failed reads, excluding missing files");
+        invalidNeedles = plainCounter("file_read_invalid_needles", "records with corrupt content");
+        writeFailures = plainCounter("file_write_failures", "failed writes");
     }
 
     /** The name of the counter gets the suffix {@code _total}, if it lacks it. */

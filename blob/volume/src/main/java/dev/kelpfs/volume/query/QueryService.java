@@ -64,7 +64,7 @@ public final class QueryService extends VolumeServerGrpc.VolumeServerImplBase {
         StreamingResponse<QueriedStripe> response = new StreamingResponse<>(out);
         run("kelp-query", out, () -> {
             if (!request.getInputSerialization().hasJsonInput()) {
-                throw failed("only JSON files, a document a line, can be queried (json_input)");
+                throw failed("only JSON files with one document per line can be queried (json_input)");
             }
             LineQuery query = new LineQuery(request.getSelectionsList(), request.getFilter());
             for (String text : request.getFromFileIdsList()) {
@@ -121,7 +121,7 @@ public final class QueryService extends VolumeServerGrpc.VolumeServerImplBase {
         try {
             id = FileId.parse(text);
         } catch (IllegalArgumentException wrong) {
-            throw failed("\"" + text + "\" is no file id: " + wrong.getMessage());
+            throw failed("\"" + text + "\" is not a valid file id: " + wrong.getMessage());
         }
         if (!(mounted(id.volume()).find(id.key()) instanceof FindResult.Hit hit)) throw failed("file " + text + " was not found");
         try (FoundNeedle needle = hit.needle()) {

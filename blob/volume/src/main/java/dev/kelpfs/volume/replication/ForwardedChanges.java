@@ -76,7 +76,7 @@ public final class ForwardedChanges {
         for (int lookup = 0; lookup < LOOKUPS; lookup++) {
             switch (locations.locate(volume)) {
                 case LocationResult.Unknown(var why) -> {
-                    return new Result.Unreachable("volume " + volume + " is not on this server, and nobody could say where it is: " + why);
+                    return new Result.Unreachable("volume " + volume + " is not on this server, and its location lookup failed: " + why);
                 }
                 case LocationResult.Nowhere _ -> {
                     return nowhere(volume);
@@ -88,7 +88,7 @@ public final class ForwardedChanges {
                         switch (exchange(request.apply(holder))) {
                             case PeerOutcome.Responded answer -> {
                                 if (!ForwardedRequest.isVolumeAbsent(answer.headers())) return new Result.Responded(answer);
-                                reason = holder + " does not have it any more";
+                                reason = holder + " no longer has the volume";
                             }
                             case PeerOutcome.Failed(var kind, var why) -> {
                                 // Another server would only wait for the same replica.
@@ -118,12 +118,11 @@ public final class ForwardedChanges {
     }
 
     private static Result nowhere(VolumeId volume) {
-        return new Result.Nowhere("volume " + volume + " is not on this server, and the master knows no other one with it;"
-                + " ask it for another place to write");
+        return new Result.Nowhere("volume " + volume + " is not on this server, and the master has no other location for it;" + " request a new assignment from the master");
     }
 
     private static Result unreachable(VolumeId volume, String reason) {
         return new Result.Unreachable(
-                "volume " + volume + " is not on this server, and none of those that have it has taken the change: " + reason);
+                "volume " + volume + " is not on this server, and none of its replicas accepted the change: " + reason);
     }
 }

@@ -23,7 +23,7 @@ final class PeerResponses {
         String tag = answer.headers().get("ETag");
         if (isSuccess(answer) && tag != null) {
             String expected = '"' + NeedleChecksum.etag(checksum) + '"';
-            return tag.equals(expected) ? "" : "stored other data: it has the tag " + tag + ", expected " + expected;
+            return tag.equals(expected) ? "" : "stored different data: ETag is " + tag + ", expected " + expected;
         }
         if (answer.status() == 204) return "";
         JsonNode json = json(answer);
@@ -53,7 +53,7 @@ final class PeerResponses {
     private static String refusal(PeerOutcome.Responded answer, @Nullable JsonNode json) {
         String said = json != null && json.has("error") ? json.path("error").asString("") : answer.text().strip();
         String shown = said.length() > MAX_SHOWN ? said.substring(0, MAX_SHOWN) + "..." : said;
-        return "answered " + answer.status() + (shown.isEmpty() ? "" : ": " + shown);
+        return "returned " + answer.status() + (shown.isEmpty() ? "" : ": " + shown);
     }
 
     private static @Nullable JsonNode json(PeerOutcome.Responded answer) {

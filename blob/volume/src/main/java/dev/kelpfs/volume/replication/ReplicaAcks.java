@@ -24,7 +24,7 @@ final class ReplicaAcks {
 
     /** @param expected at least 1 */
     ReplicaAcks(int expected, Consumer<ReplicationResult> then) {
-        if (expected < 1) throw new IllegalArgumentException("a change is passed on to at least one peer");
+        if (expected < 1) throw new IllegalArgumentException("at least one peer is required");
         this.missing = expected;
         this.then = then;
     }

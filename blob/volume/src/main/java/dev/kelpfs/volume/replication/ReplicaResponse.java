@@ -22,9 +22,9 @@ public record ReplicaResponse(int status, String reason) {
 
     /** Decodes a response. @return why the file was not stored; empty if the server has it */
     static String writeError(ByteBuf in) {
-        if (in.readableBytes() < Short.BYTES) return "sent an answer without a status";
+        if (in.readableBytes() < Short.BYTES) return "sent a response without a status";
         int status = in.readUnsignedShort();
         if (status < FIRST_FAILURE) return "";
-        return "answered " + status + ": " + in.readCharSequence(in.readableBytes(), StandardCharsets.UTF_8);
+        return "returned " + status + ": " + in.readCharSequence(in.readableBytes(), StandardCharsets.UTF_8);
     }
 }

@@ -73,14 +73,14 @@ public final class ReplicaWriteMessage {
             return new ReplicaWrite(
                     path, data, checksum, compressed, false, name, mime, pairs, modifiedEpochSeconds, ttl, false, token);
         } catch (IndexOutOfBoundsException cut) {
-            throw new IllegalArgumentException("a copy of a file is cut short", cut);
+            throw new IllegalArgumentException("truncated replica write message", cut);
         }
     }
 
     private static Map<String, String> pairs(ByteBuf in) {
         int count = in.readInt();
         if (count == 0) return Map.of();
-        if (count < 0 || count > MAX_PAIRS) throw new IllegalArgumentException("a file with " + count + " pairs");
+        if (count < 0 || count > MAX_PAIRS) throw new IllegalArgumentException("invalid pair count: " + count);
         Map<String, String> pairs = new LinkedHashMap<>();
         for (int i = 0; i < count; i++) pairs.put(text(in), text(in));
         return pairs;
@@ -95,7 +95,7 @@ public final class ReplicaWriteMessage {
     private static String text(ByteBuf in) {
         int bytes = in.readInt();
         if (bytes == 0) return "";
-        if (bytes < 0) throw new IllegalArgumentException("a text of " + bytes + " bytes");
+        if (bytes < 0) throw new IllegalArgumentException("invalid string length: " + bytes);
         return in.readCharSequence(bytes, StandardCharsets.UTF_8).toString();
     }
 }

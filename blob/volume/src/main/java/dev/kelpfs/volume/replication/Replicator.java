@@ -82,16 +82,12 @@ public final class Replicator {
             }
             case LocationResult.Nowhere _ -> tooFew(volume, List.of(), copies);
             case LocationResult.Unknown(var reason) ->
-                new ReplicaPeers.Lacking("volume " + volume + " has replication copy count " + copies
-                        + ", and nobody could say where the other copies are: " + reason);
+                new ReplicaPeers.Lacking("volume " + volume + " has replication copy count " + copies + ", and the lookup of its other replicas failed: " + reason);
         };
     }
 
     private static ReplicaPeers tooFew(VolumeId volume, List<String> urls, int copies) {
-        return new ReplicaPeers.Lacking("replicating operations [" + (urls.size() + 1) + "] is less than volume " + volume
-                + " replication copy count [" + copies + "]; the master knows of it here"
-                + (urls.isEmpty() ? " only" : " and on " + String.join(", ", urls))
-                + "; write to another volume, or bring back the server that is missing");
+        return new ReplicaPeers.Lacking("replicating operations [" + (urls.size() + 1) + "] is less than volume " + volume + " replication copy count [" + copies + "]; the master lists it on this server" + (urls.isEmpty() ? " only" : " and on " + String.join(", ", urls)) + "; write to another volume, or restore the missing server");
     }
 
     /** For changes of volumes that are not on this server. */
@@ -181,7 +177,7 @@ public final class Replicator {
             boolean failed = outcome instanceof ReplicationResult.Failed;
             metrics.ended(operation, !failed, ticker.nanos() - startNanos);
             if (outcome instanceof ReplicationResult.Failed(var reason)) {
-                LOG.warn("a {} of volume {} did not reach all replicas: {}", operation.label(), volume, reason);
+                LOG.warn("{} on volume {} did not reach all replicas: {}", operation.label(), volume, reason);
                 locations.forget(volume);
             }
             then.accept(outcome);

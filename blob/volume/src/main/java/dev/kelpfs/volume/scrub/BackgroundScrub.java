@@ -53,7 +53,7 @@ public final class BackgroundScrub implements AutoCloseable {
         this.ticker = ticker;
         this.random = random;
         this.scrub = new Scrub(ticker, Sleeper.sleeping());
-        this.task = new PeriodicTask("the background scrub", Thread.ofPlatform().name("kelp-background-scrub").daemon().factory(),
+        this.task = new PeriodicTask("background scrub", Thread.ofPlatform().name("kelp-background-scrub").daemon().factory(),
                 ticker, PERIOD, this::scrubDue).withoutInterrupts();
     }
 
@@ -88,10 +88,10 @@ public final class BackgroundScrub implements AutoCloseable {
             metrics.ended(MODE);
             if (scrubbed.problems() == 0) return;
             metrics.foundBroken(MODE);
-            LOG.error("{} has {} problems, the first: {}", volume, scrubbed.problems(), scrubbed.details().getFirst());
+            LOG.error("{} has {} problems; first: {}", volume, scrubbed.problems(), scrubbed.details().getFirst());
             healing.heal(volume, scrubbed.damagedKeys());
         } catch (IOException unreadable) {
-            LOG.error("{} could not be scrubbed: {}", volume, unreadable.getMessage());
+            LOG.error("failed to scrub {}: {}", volume, unreadable.getMessage());
         }
     }
 

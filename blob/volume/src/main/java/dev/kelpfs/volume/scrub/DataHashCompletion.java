@@ -31,7 +31,7 @@ public final class DataHashCompletion implements AutoCloseable {
         this.store = store;
         this.enabled = bytesPerSecond > 0;
         this.rate = new ByteRateLimiter(bytesPerSecond, ticker, Sleeper.sleeping(), this::checkRunning);
-        this.task = new PeriodicTask("reading the checksums of files", Thread.ofPlatform().name("kelp-data-hashes").daemon().factory(),
+        this.task = new PeriodicTask("checksum scan", Thread.ofPlatform().name("kelp-data-hashes").daemon().factory(),
                 ticker, PERIOD, this::completeAll).withoutInterrupts();
     }
 
@@ -55,7 +55,7 @@ public final class DataHashCompletion implements AutoCloseable {
             DataHashScan.complete(volume, rate);
         } catch (IOException | RuntimeException unreadable) {
             // The scrub reports damage. The next round tries again.
-            LOG.debug("the checksums of {} are not complete: {}", volume, unreadable.getMessage());
+            LOG.debug("checksum scan of {} is incomplete: {}", volume, unreadable.getMessage());
         }
     }
 

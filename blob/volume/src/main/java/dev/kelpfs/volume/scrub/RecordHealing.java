@@ -80,7 +80,7 @@ public final class RecordHealing implements AutoCloseable {
 
     /** Has a record restored that a read has found damaged. Never blocks. */
     public void request(VolumeId volume, NeedleKey key) {
-        if (!waiting.offer(new Damaged(volume, key.bits()))) LOG.debug("too many damaged records wait; {},{} is left out", volume, key);
+        if (!waiting.offer(new Damaged(volume, key.bits()))) LOG.debug("repair queue is full; dropping corrupt record {},{}", volume, key);
     }
 
     private void work() {
@@ -112,15 +112,15 @@ public final class RecordHealing implements AutoCloseable {
             try {
                 healFrom(holder.address(), volume, left);
             } catch (StatusRuntimeException failed) {
-                LOG.warn("{}: its copy on {} could not be read: {}", volume, holder.url(), GrpcStatusText.of(failed.getStatus()));
+                LOG.warn("{}: failed to read the replica on {}: {}", volume, holder.url(), GrpcStatusText.of(failed.getStatus()));
             } catch (IOException failed) {
-                LOG.warn("{}: damaged records could not be replaced by those of {}: {}", volume, holder.url(), failed.getMessage());
+                LOG.warn("{}: failed to repair corrupt records from {}: {}", volume, holder.url(), failed.getMessage());
             }
         }
         int healed = new HashSet<>(keys).size() - left.size();
         metrics.healed(healed);
-        if (healed > 0) LOG.info("{}: restored {} damaged records from other copies", volume, healed);
-        if (!left.isEmpty()) LOG.error("{}: {} damaged records are left, no other copy has them intact", volume, left.size());
+        if (healed > 0) LOG.info("{}: repaired {} corrupt records from other replicas", volume, healed);
+        if (!left.isEmpty()) LOG.error("{}: {} corrupt records remain; no other replica has an intact copy", volume, left.size());
         return healed;
     }
 
@@ -139,7 +139,7 @@ public final class RecordHealing implements AutoCloseable {
             boolean intact = result.isEmpty()
                     || result.get() instanceof AppendResult.Stored || result.get() instanceof AppendResult.Unchanged;
             if (intact) left.remove(found.getKey());
-            else LOG.warn("{}: a damaged record could not be replaced: {}", volume, result.get());
+            else LOG.warn("{}: failed to replace a corrupt record: {}", volume, result.get());
         }
     }
 

@@ -18,15 +18,15 @@ final class StatusPage {
     static Response of(StoreReport store, String master, String refusal) {
         HtmlPage page = new HtmlPage("Kelp volume server")
                 .paragraph("Version " + KelpVersion.full() + ", " + (master.isEmpty() ? "no master" : "master " + master))
-                .badParagraph(refusal.isEmpty() ? "" : "Refused: " + refusal)
+                .badParagraph(refusal.isEmpty() ? "" : "Master rejected: " + refusal)
                 .heading("Disks")
-                .table("Directory", "Type", "Volumes", "At most", "Free bytes", "Remarks");
+                .table("Directory", "Type", "Volumes", "Max volumes", "Free bytes", "Notes");
         for (DirectoryReport directory : store.directories()) {
             String remarks = (directory.low() ? "low on space; " : "") + String.join("; ", directory.refused());
             page.row(directory.path(), directory.diskType().readable(), directory.volumes(), directory.effectiveMaxVolumes(),
                     directory.space().freeBytes(), remarks);
         }
-        page.heading("Volumes").table("Id", "Collection", "Bytes", "Files", "Deleted", "Replication", "TTL", "State");
+        page.heading("Volumes").table("ID", "Collection", "Bytes", "Files", "Deleted", "Replication", "TTL", "State");
         for (VolumeReport volume : store.volumes()) {
             page.row(volume.id(), volume.collection().text(), volume.datBytes(), volume.files(), volume.deleted(), volume.placement(),
                     volume.ttl(), volume.readOnly() ? "read-only: " + volume.readOnlyReason() : "writable");

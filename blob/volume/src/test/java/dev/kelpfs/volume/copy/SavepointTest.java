@@ -77,7 +77,7 @@ class SavepointTest {
 
     private static void with(Disk disk, Work work) throws IOException {
         try (RpcChannels channels = new RpcChannels(server -> {
-            throw new IllegalStateException("nobody is asked here, not even " + server);
+            throw new IllegalStateException("unexpected RPC to " + server);
         }); VolumeBackup backup = VolumeBackup.open(COPIES, environment(disk), channels)) {
             work.run(backup);
         }
@@ -87,7 +87,7 @@ class SavepointTest {
         try {
             with(disk, work);
         } catch (IOException | IllegalStateException crashed) {
-            if (!disk.hasCrashed()) throw new AssertionError("it failed without a crash", crashed);
+            if (!disk.hasCrashed()) throw new AssertionError("failed without an injected crash", crashed);
         }
     }
 
@@ -109,7 +109,7 @@ class SavepointTest {
                     assertThat(isThere).as("file " + key + " of volume " + id + " " + when).isEqualTo(key < 3);
                 }
             }
-            assertThat(backup.rollBack(LABEL)).as("again " + when).isFalse();
+            assertThat(backup.rollBack(LABEL)).as("second rollback " + when).isFalse();
         });
         assertThat(left.exists(COPIES.resolve(Savepoint.DIRECTORY))).as(when).isFalse();
     }
@@ -126,7 +126,7 @@ class SavepointTest {
         for (int call = 1; call <= whole.calls(); call++) {
             FaultyDisk crashing = new FaultyDisk(disks.next(), FaultPlan.crashAt(call, 1));
             crash(crashing, work);
-            isAsBefore(crashing.afterProcessDeath(), "after death in call " + call);
+            isAsBefore(crashing.afterProcessDeath(), "after process death in call " + call);
             SplittableRandom random = new SplittableRandom(call);
             for (int loss = 0; loss < LOSSES; loss++) {
                 isAsBefore(crashing.afterPowerLoss(PowerLossChoices.random(random)), "after power loss " + loss + " in call " + call);

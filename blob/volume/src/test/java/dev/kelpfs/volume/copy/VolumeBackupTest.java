@@ -56,7 +56,7 @@ class VolumeBackupTest {
             assertThat(second.copiedBytes()).isBetween(5_000L, 5_200L);
             assertThat(second.files()).isEqualTo(4);
             assertThat(second.datBytes()).isEqualTo(first.datBytes() + second.copiedBytes());
-            assertThat(update(server, copies).copiedBytes()).as("nothing is new").isZero();
+            assertThat(update(server, copies).copiedBytes()).as("no new data").isZero();
             serves(copies, 2, 5);
 
             server.admin().vacuumVolumeCompact(VacuumVolumeCompactRequest.newBuilder().setVolumeId(3).build()).forEachRemaining(_ -> { });
@@ -102,7 +102,7 @@ class VolumeBackupTest {
                 second.put(path(i), content(i));
             }
             assertThat(isOn(first, copies)).isTrue();
-            assertThat(isOn(second, copies)).as("longer, but with other files").isFalse();
+            assertThat(isOn(second, copies)).as("longer, but contains different files").isFalse();
         }
     }
 

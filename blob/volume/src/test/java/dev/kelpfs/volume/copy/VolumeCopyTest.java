@@ -191,11 +191,11 @@ class VolumeCopyTest {
 
         assertThat(Arrays.equals(target.get("/3,06637037d6").body(), LARGE)).isTrue();
         assertThat(target.get("/3,07637037d6").statusCode()).as("an empty file").isEqualTo(200);
-        assertThat(target.get(KEPT).statusCode()).as("a deleted one").isEqualTo(404);
+        assertThat(target.get(KEPT).statusCode()).as("a deleted file").isEqualTo(404);
         assertThat(digest(target)).isEqualTo(digest(source));
         long bytes = sync(target).getTailOffset();
         follow(copied);
-        assertThat(sync(target).getTailOffset()).as("the same changes again").isEqualTo(bytes);
+        assertThat(sync(target).getTailOffset()).as("replaying the same changes is a no-op").isEqualTo(bytes);
 
         put(target, "/3,08637037d6", SMALL);
         assertThat(digest(target)).isNotEqualTo(digest(source));
@@ -226,7 +226,7 @@ class VolumeCopyTest {
         assertThat(source.sendFile(info.toBuilder().setExt("/../x").build(), SMALL).getError()).contains("extension");
         assertThat(source.sendFile(info.toBuilder().setVolumeId(9).build(), SMALL).getError()).contains("not found volume id 9");
         assertThat(source.sendFile(shard.toBuilder().setDiskId(99).build(), SMALL).getError()).contains("invalid disk_id");
-        assertThat(source.get(KEPT).statusCode()).as("the volume is as it was").isEqualTo(200);
+        assertThat(source.get(KEPT).statusCode()).as("the volume is unchanged").isEqualTo(200);
     }
 
     /** As a client does that has decoded a volume from its shards itself. */
@@ -234,7 +234,7 @@ class VolumeCopyTest {
     void aVolumeThatIsSentFileByFileIsServedOnceItIsComplete() throws Exception {
         VolumeEcShardsToVolumeRequest complete =
                 VolumeEcShardsToVolumeRequest.newBuilder().setVolumeId(3).setFromStaged(true).setDiskType("hdd").build();
-        assertThatThrownBy(() -> target.admin().volumeEcShardsToVolume(complete)).hasMessageContaining("no files of volume 3 were sent");
+        assertThatThrownBy(() -> target.admin().volumeEcShardsToVolume(complete)).hasMessageContaining("no files of volume 3 have been uploaded");
         for (String suffix : List.of(".vif", ".idx", ".dat")) {
             byte[] content = Files.readAllBytes(sourceData.resolve("3" + suffix));
             ReceiveFileInfo info = ReceiveFileInfo.newBuilder()
@@ -263,7 +263,7 @@ class VolumeCopyTest {
         assertThat(here.getFileCount()).isGreaterThanOrEqualTo(there.getFileCount());
         source.admin().volumeDelete(VolumeDeleteRequest.newBuilder().setVolumeId(3).setKeepRemoteData(true).build());
 
-        assertThat(target.admin().volumeStatus(question).getIsReadOnly()).as("the mark is not copied").isFalse();
+        assertThat(target.admin().volumeStatus(question).getIsReadOnly()).as("the read-only flag is not copied").isFalse();
         put(target, "/3,09637037d6", SMALL);
         assertThat(Arrays.equals(target.get(KEPT).body(), LARGE)).isTrue();
     }

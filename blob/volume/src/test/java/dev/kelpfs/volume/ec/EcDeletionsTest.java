@@ -65,7 +65,7 @@ class EcDeletionsTest {
 
             new EcDeletions(new ShardCalls(channels), locations, _ -> false, SELF::http).delete(volume, KEY);
 
-            assertThat(deletedAtLookups).as("deleted files at the lookup of a read, and at that of the deletion").containsExactly(0, 1);
+            assertThat(deletedAtLookups).as("deleted file count at the read's lookup and at the deletion's lookup").containsExactly(0, 1);
         }
     }
 

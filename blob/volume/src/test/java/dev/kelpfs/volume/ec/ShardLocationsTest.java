@@ -49,7 +49,7 @@ class ShardLocationsTest {
         assertThat(locations.holders(VOLUME)).as("after a minute without reads").isEqualTo(on(3));
 
         locations.suspect(VOLUME);
-        assertThat(asked).as("lookups, as the last one was just now").hasValue(3);
+        assertThat(asked).as("lookup count, because the last lookup is too recent").hasValue(3);
         later(2);
         answered.release();
         locations.suspect(VOLUME);
@@ -62,17 +62,17 @@ class ShardLocationsTest {
         answered.release(2);
         Map<Integer, List<ServerAddress>> wrong = locations.holders(VOLUME);
         assertThat(locations.holdersInsteadOf(VOLUME, wrong)).isEqualTo(on(2));
-        assertThat(locations.holdersInsteadOf(VOLUME, wrong)).as("for another read that failed by the same").isEqualTo(on(2));
+        assertThat(locations.holdersInsteadOf(VOLUME, wrong)).as("another read that failed with the same stale locations").isEqualTo(on(2));
     }
 
     @Test
     void aLookupThatBeganEarlierIsNotTakenForTheHoldersOfNow() throws Exception {
         answered.drainPermits();
         Thread.ofVirtual().start(() -> locations.holders(VOLUME));
-        Await.until("the master is asked", Await.LONGEST, () -> asked.get() == 1);
+        Await.until("the lookup has started", Await.LONGEST, () -> asked.get() == 1);
         FutureTask<Map<Integer, List<ServerAddress>>> now = new FutureTask<>(() -> locations.holdersNow(VOLUME));
         Thread caller = Thread.ofPlatform().start(now);
-        Await.until("the caller waits for that lookup", Await.LONGEST, () -> caller.getState() == Thread.State.BLOCKED);
+        Await.until("the caller blocks on that lookup", Await.LONGEST, () -> caller.getState() == Thread.State.BLOCKED);
         answered.release(2);
         assertThat(now.get()).isEqualTo(on(2));
     }

@@ -16,8 +16,8 @@ class RedactedErrorsTest {
         "/d/1/3.dat and /d/1/index/3.idx disagree, 3.dat and 3.idx disagree",
         "cannot write /d/12/3.dat: device error., cannot write 3.dat: device error.",
         "the disk of /d/1 has 5 bytes free, the disk of its directory has 5 bytes free",
-        "./3.dat is cut short. Mount it, 3.dat is cut short. Mount it",
-        "/d/123 and /x/d/1/y are nobody's, /d/123 and /x/d/1/y are nobody's",
+        "./3.dat is truncated. Mount it, 3.dat is truncated. Mount it",
+        "/d/123 and /x/d/1/y are unrelated, /d/123 and /x/d/1/y are unrelated",
         ", null"
     })
     void directoriesAreLeftOut(String reason, String told) {

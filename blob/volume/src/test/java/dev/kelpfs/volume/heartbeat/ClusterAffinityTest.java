@@ -32,7 +32,7 @@ class ClusterAffinityTest {
     void anUnconfiguredLeaderIsNeverFollowed() {
         ClusterAffinity own = new ClusterAffinity("a", 0);
         assertThat(refused(own.decide(LEADER, "b", false, FILE, Long.MAX_VALUE / 2)))
-                .contains("cluster b", "cluster a", "was not told of that master", "remove " + FILE);
+                .contains("cluster b", "cluster a", "is not configured with that master", "remove " + FILE);
     }
 
     @Test

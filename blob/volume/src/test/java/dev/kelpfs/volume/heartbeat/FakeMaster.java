@@ -112,7 +112,7 @@ public final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements Aut
     /** The next beat, waited for. */
     public Heartbeat next() throws InterruptedException {
         Heartbeat beat = beats.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        if (beat == null) throw new AssertionError("no beat within " + TIMEOUT_SECONDS + " s");
+        if (beat == null) throw new AssertionError("no heartbeat within " + TIMEOUT_SECONDS + " s");
         return beat;
     }
 
@@ -174,7 +174,7 @@ public final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements Aut
     /** What the next call said that marks a volume, waited for. */
     public VolumeMarkReadonlyRequest nextMark() throws InterruptedException {
         VolumeMarkReadonlyRequest mark = marks.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        if (mark == null) throw new AssertionError("no mark within " + TIMEOUT_SECONDS + " s");
+        if (mark == null) throw new AssertionError("no VolumeMarkReadonly request within " + TIMEOUT_SECONDS + " s");
         return mark;
     }
 
@@ -196,7 +196,7 @@ public final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements Aut
     public void close() {
         StreamObserver<HeartbeatResponse> open = stream.getAndSet(null);
         if (open != null && !((ServerCallStreamObserver<HeartbeatResponse>) open).isCancelled()) {
-            open.onError(Status.UNAVAILABLE.withDescription("the master dies").asRuntimeException());
+            open.onError(Status.UNAVAILABLE.withDescription("simulated master crash").asRuntimeException());
         }
         watchers.forEach(watcher -> {
             if (watchers.remove(watcher)) watcher.onError(Status.UNAVAILABLE.asRuntimeException());

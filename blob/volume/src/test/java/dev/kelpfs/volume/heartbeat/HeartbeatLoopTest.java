@@ -61,7 +61,7 @@ class HeartbeatLoopTest {
             assertThat(full.getId()).isEqualTo("n");
             assertThat(full.getVolumeDigest()).isEqualTo(7);
             assertThat(master.next().getHasNoEcShards()).isTrue();
-            Await.until("the settings arrived", LIMIT, () -> sizeLimit.get() == 1000);
+            Await.until("the settings are applied", LIMIT, () -> sizeLimit.get() == 1000);
             Await.until("the master is known", LIMIT, () -> loop.master().equals(Optional.of(master.address())));
         }
     }
@@ -75,7 +75,7 @@ class HeartbeatLoopTest {
             master.next();
             snapshot.set(holding(2));
             loop.volumesChanged();
-            Heartbeat delta = master.next("a volume came", beat -> beat.getNewVolumesCount() > 0);
+            Heartbeat delta = master.next("the new volume is reported", beat -> beat.getNewVolumesCount() > 0);
             assertThat(delta.getNewVolumesList()).extracting(VolumeShortInformationMessage::getId).containsExactly(2);
             assertThat(delta.getDeletedVolumesList()).extracting(VolumeShortInformationMessage::getId).containsExactly(1);
         }
@@ -90,7 +90,7 @@ class HeartbeatLoopTest {
             master.next();
             Await.until("accepted", LIMIT, () -> loop.master().isPresent());
             master.say(HeartbeatResponse.newBuilder().setResendFullVolumeList(true).build());
-            assertThat(master.next("the full list", beat -> beat.getVolumesCount() > 0).getVolumesCount()).isEqualTo(2);
+            assertThat(master.next("the full list is sent", beat -> beat.getVolumesCount() > 0).getVolumesCount()).isEqualTo(2);
         }
     }
 
@@ -101,7 +101,7 @@ class HeartbeatLoopTest {
             master.next();
             master.next();
             loop.close();
-            Heartbeat farewell = master.next("a farewell", beat -> beat.getHasNoVolumes() && beat.getLocationUuidsCount() == 0);
+            Heartbeat farewell = master.next("the deregistration heartbeat arrives", beat -> beat.getHasNoVolumes() && beat.getLocationUuidsCount() == 0);
             assertThat(farewell.getMaxVolumeCountsList()).isEmpty();
             assertThat(master.nextEnd()).isEqualTo("closed");
         }
@@ -131,12 +131,12 @@ class HeartbeatLoopTest {
             other.says("c", leader, other.address());
             try (HeartbeatLoop loop = start(leader, other.address())) {
                 dying.next();
-                Await.until("announced", LIMIT, () -> loop.master().isPresent());
+                Await.until("registered", LIMIT, () -> loop.master().isPresent());
                 Await.until("all masters are known", LIMIT, () -> loop.ownMasters().size() == 2);
                 long since = System.nanoTime();
                 dying.close();
                 for (int calls = 0; calls < 2; calls++) other.nextEnd();
-                assertThat(Duration.ofNanos(System.nanoTime() - since)).as("two calls that lead to nothing")
+                assertThat(Duration.ofNanos(System.nanoTime() - since)).as("time for two unsuccessful attempts")
                         .isGreaterThan(ReconnectPolicy.MAX_WAIT);
             }
         }
@@ -149,11 +149,11 @@ class HeartbeatLoopTest {
             assertThat(loop.master()).isEmpty();
             try (FakeMaster late = FakeMaster.start(runtime, ports.grpc(), FakeMaster.accepting(1000))) {
                 late.next();
-                Await.until("announced", LIMIT, () -> loop.master().isPresent());
+                Await.until("registered", LIMIT, () -> loop.master().isPresent());
             }
-            Await.until("the loss is seen", LIMIT, () -> loop.master().isEmpty());
+            Await.until("the disconnect is detected", LIMIT, () -> loop.master().isEmpty());
             try (FakeMaster again = FakeMaster.start(runtime, ports.grpc(), FakeMaster.accepting(1000))) {
-                assertThat(again.next().hasVolumeDigest()).as("a full beat").isTrue();
+                assertThat(again.next().hasVolumeDigest()).as("full heartbeat").isTrue();
             }
         }
     }
@@ -165,7 +165,7 @@ class HeartbeatLoopTest {
         try (FakeMaster master = FakeMaster.start(runtime, 0, beat ->
                         once.getAndSet(false) ? List.of(taken) : FakeMaster.accepting(1000).apply(beat));
                 HeartbeatLoop loop = start(master.address())) {
-            Await.until("announced after all", LIMIT, () -> loop.master().isPresent());
+            Await.until("registered after a retry", LIMIT, () -> loop.master().isPresent());
             assertThat(fatal).isNotDone();
         }
     }

@@ -97,9 +97,9 @@ class LeaderWatcherTest {
         try (LeaderWatcher watches = new LeaderWatcher(List.of(dead), new KnownMasters(disk, DATA), channels, Ticker.system(), listener)) {
             assertThat(watches.masters().getFirst()).isEqualTo(dead);
             assertThat(watches.masters()).contains(first, SECOND, THIRD);
-            assertThat(askers.poll()).as("it belonged to none").isEmpty();
+            assertThat(askers.poll()).as("no cluster id in the first request").isEmpty();
             watches.start();
-            assertThat(askers.poll(60, TimeUnit.SECONDS)).as("it says to which it belongs").isEqualTo("c");
+            assertThat(askers.poll(60, TimeUnit.SECONDS)).as("the stored cluster id is sent").isEqualTo("c");
         }
     }
 

@@ -73,14 +73,14 @@ class OtherClusterTest {
     }
 
     private static void awaitMaster(HeartbeatLoop loop, FakeMaster master) throws InterruptedException {
-        Await.until("it follows " + master.address(), Await.LONGEST, () -> {
+        Await.until("the server follows " + master.address(), Await.LONGEST, () -> {
             master.tell();
             return loop.master().filter(master.address()::isSameServer).isPresent();
         });
     }
 
     private static void awaitRefusal(HeartbeatLoop loop, FakeMaster speaking, String... words) throws InterruptedException {
-        Await.until("it refuses", Await.LONGEST, () -> {
+        Await.until("the server rejects the master", Await.LONGEST, () -> {
             speaking.tell();
             return !loop.refusal().isEmpty();
         });
@@ -91,7 +91,7 @@ class OtherClusterTest {
     private void joinA() throws InterruptedException {
         try (HeartbeatLoop loop = start(a.address())) {
             awaitMaster(loop, a);
-            Await.until("the cluster is noted", Await.LONGEST, () -> known.load().cluster().equals("a"));
+            Await.until("the cluster id is persisted", Await.LONGEST, () -> known.load().cluster().equals("a"));
         }
     }
 
@@ -103,16 +103,16 @@ class OtherClusterTest {
             awaitRefusal(loop, b, "leads cluster b", "belongs to cluster a", "/data/.kelp-masters");
             assertThat(loop.ownMasters()).extracting(ServerAddress::http).containsExactly(a.address().http());
             a.close();
-            Await.until("its own master is gone", Await.LONGEST, () -> loop.master().isEmpty());
+            Await.until("the server has lost its master", Await.LONGEST, () -> loop.master().isEmpty());
             // A word of the other one that was on its way may be refused only after the first step.
-            Await.until("the refusal is long ago", Await.LONGEST, () -> {
+            Await.until("the rejection has expired", Await.LONGEST, () -> {
                 nanos.addAndGet(Duration.ofSeconds(11).toNanos());
                 return loop.refusal().isEmpty();
             });
             awaitRefusal(loop, b, "30 s");
-            assertThat(b.unreadHeartbeats()).as("beats that cluster b saw").isZero();
+            assertThat(b.unreadHeartbeats()).as("heartbeats received by cluster b").isZero();
             // Step by step: that its own master went may have been noted only when the time had moved already.
-            Await.until("it follows the other one", Await.LONGEST, () -> {
+            Await.until("the server follows the other master", Await.LONGEST, () -> {
                 nanos.addAndGet(Duration.ofSeconds(1).toNanos());
                 b.tell();
                 return loop.master().filter(b.address()::isSameServer).isPresent();
@@ -149,7 +149,7 @@ class OtherClusterTest {
             named.says("b", b.address(), named.address());
             try (HeartbeatLoop loop = start(named.address())) {
                 nanos.addAndGet(Duration.ofDays(1).toNanos());
-                awaitRefusal(loop, named, "was not told of that master", "remove /data/.kelp-masters", b.address().http());
+                awaitRefusal(loop, named, "is not configured with that master", "remove /data/.kelp-masters", b.address().http());
                 assertThat(named.unreadHeartbeats() + b.unreadHeartbeats()).isZero();
                 assertThat(known.load().cluster()).isEqualTo("a");
             }
@@ -170,7 +170,7 @@ class OtherClusterTest {
         try (HeartbeatLoop loop = start(b.address())) {
             awaitRefusal(loop, b, "localhost", "30 s");
             nanos.addAndGet(Duration.ofSeconds(30).toNanos());
-            Await.until("it follows", Await.LONGEST, () -> {
+            Await.until("the server follows the master", Await.LONGEST, () -> {
                 b.tell();
                 return loop.master().isPresent();
             });
@@ -183,7 +183,7 @@ class OtherClusterTest {
         a.close();
         try (FakeMaster reference = FakeMaster.start(runtime, 0, FakeMaster.accepting(1000));
                 HeartbeatLoop loop = start(reference.address())) {
-            assertThat(reference.next().hasVolumeDigest()).as("a full beat").isTrue();
+            assertThat(reference.next().hasVolumeDigest()).as("full heartbeat").isTrue();
             assertThat(loop.refusal()).isEmpty();
             assertThat(loop.ownMasters()).contains(reference.address());
         }

@@ -58,7 +58,7 @@ class CachedLocationsTest {
         pass(Duration.ofSeconds(15));
         assertThat(locations.locate(VOLUME)).isEqualTo(ON_A);
         assertThat(locations.known(VOLUME)).isPresent();
-        assertThat(beside).as("one question at a time").hasSize(1);
+        assertThat(beside).as("one lookup at a time").hasSize(1);
         beside.remove().run();
         assertThat(locations.locate(VOLUME)).isEqualTo(ON_A_AND_B);
         assertThat(questions).hasValue(2);
@@ -69,9 +69,9 @@ class CachedLocationsTest {
         locations.locate(VOLUME);
         pass(Duration.ofMinutes(2));
         answer = NO_MASTER;
-        assertThat(locations.known(VOLUME)).as("must be asked for first").isEmpty();
+        assertThat(locations.known(VOLUME)).as("requires a lookup first").isEmpty();
         assertThat(locations.locate(VOLUME)).isEqualTo(ON_A);
-        assertThat(locations.known(VOLUME)).as("it is the best there is for now").isPresent();
+        assertThat(locations.known(VOLUME)).as("the stale entry is the best available").isPresent();
         assertThat(questions).hasValue(2);
         answer = ON_A_AND_B;
         pass(Duration.ofMinutes(1));

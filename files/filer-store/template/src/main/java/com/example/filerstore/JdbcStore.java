@@ -45,7 +45,7 @@ public final class JdbcStore implements FilerStoreProvider {
     @Override
     public FilerStore open(StoreSettings settings) throws ConfigurationException, IOException {
         String url = settings.text("url", "");
-        if (url.isEmpty()) throw new ConfigurationException(settings.key("url") + " is missing, such as jdbc:sqlite:names.db");
+        if (url.isEmpty()) throw new ConfigurationException(settings.key("url") + " is required, for example jdbc:sqlite:names.db");
         Properties login = new Properties();
         login.setProperty("user", settings.text("username", ""));
         login.setProperty("password", settings.text("password", ""));
@@ -177,7 +177,7 @@ public final class JdbcStore implements FilerStoreProvider {
         /** For messages; the filer shows it to people. */
         @Override
         public String toString() {
-            return "the database " + url;
+            return "database " + url;
         }
 
         private interface Call<T> {
@@ -198,7 +198,7 @@ public final class JdbcStore implements FilerStoreProvider {
                 }
                 return run(call, connect());
             } catch (SQLException failed) {
-                throw new IOException("the filer's names are in " + this + ", which failed: " + failed.getMessage(), failed);
+                throw new IOException("filer metadata store (" + this + ") failed: " + failed.getMessage(), failed);
             } finally {
                 permits.release();
             }
@@ -221,7 +221,7 @@ public final class JdbcStore implements FilerStoreProvider {
                 Connection connection = driver.connect(url, login);
                 if (connection != null) return connection;
             }
-            throw new SQLException("no driver for it is in the directory of this plugin");
+            throw new SQLException("no matching JDBC driver in the plugin directory");
         }
 
         private static void drop(Connection connection) {
@@ -248,7 +248,7 @@ public final class JdbcStore implements FilerStoreProvider {
             try {
                 return MessageDigest.getInstance("SHA-256").digest(text);
             } catch (NoSuchAlgorithmException missing) {
-                throw new IllegalStateException("every Java has SHA-256", missing);
+                throw new IllegalStateException("SHA-256 is not available", missing);
             }
         }
     }

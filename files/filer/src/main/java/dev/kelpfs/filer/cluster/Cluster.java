@@ -45,7 +45,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     public Member volumeServer() {
-        return Objects.requireNonNull(volumeServer, "the cluster has no volume server");
+        return Objects.requireNonNull(volumeServer, "the cluster has no volume servers");
     }
 
     public Member filer() {

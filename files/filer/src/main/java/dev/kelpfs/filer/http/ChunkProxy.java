@@ -91,7 +91,7 @@ public final class ChunkProxy implements AutoCloseable {
     Response forward(Request request) throws IOException, InterruptedException {
         FileId chunk = chunk(request);
         List<Location> servers = silent.last(cluster.locate(chunk.volume()));
-        if (servers.isEmpty()) throw new HttpException(404, "volume " + chunk.volume() + " is not known");
+        if (servers.isEmpty()) throw new HttpException(404, "unknown volume " + chunk.volume());
         return request.isRead() ? read(request, chunk, servers) : change(request, servers.getFirst());
     }
 
@@ -116,13 +116,13 @@ public final class ChunkProxy implements AutoCloseable {
                 boolean mayBeElsewhere = answer.status() == NOT_FOUND || answer.status() >= SERVER_ERROR;
                 if (!mayBeElsewhere || i == servers.size() - 1) return answer.passedOn(request, ChunkProxy::isPassedOn);
                 answer.close();
-                reasons += "; " + server + " answered " + answer.status();
+                reasons += "; " + server + " returned " + answer.status();
             } catch (PeerException failed) {
                 if (failed.kind() == PeerFailure.TIMEOUT) silent.add(server);
                 reasons += "; " + failed.getMessage();
             }
         }
-        throw KelpException.unavailable("chunk " + chunk + " cannot be read" + reasons);
+        throw KelpException.unavailable("failed to read chunk " + chunk + reasons);
     }
 
     private Response change(Request request, Location server) throws IOException, InterruptedException {
@@ -144,7 +144,7 @@ public final class ChunkProxy implements AutoCloseable {
             return answer.body().length == 0 ? response : response.body(answer.body());
         } catch (TimeoutException late) {
             silent.add(server.url());
-            throw KelpException.unavailable(server.url() + " has not answered for " + limit.toSeconds() + " s");
+            throw KelpException.unavailable(server.url() + " did not respond within " + limit.toSeconds() + " s");
         } catch (ExecutionException failed) {
             throw KelpException.unavailable(server.url() + " failed: " + failed.getCause());
         } finally {

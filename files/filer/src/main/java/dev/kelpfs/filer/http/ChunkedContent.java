@@ -21,7 +21,7 @@ record ChunkedContent(Opener opener, long bytes) implements ContentSource {
             byte[] piece = new byte[(int) Math.min(count, sink.pieceBytes())];
             for (long left = count; left > 0; ) {
                 int got = in.readNBytes(piece, 0, (int) Math.min(left, piece.length));
-                if (got == 0) throw new EOFException("the file has ended " + left + " bytes too early");
+                if (got == 0) throw new EOFException("file is truncated: " + left + " bytes missing");
                 sink.write(ByteBuffer.wrap(piece, 0, got));
                 left -= got;
             }

@@ -72,20 +72,20 @@ final class Copies {
 
     private void copyNow(Request request) throws IOException {
         EntryPath from = Moves.source(request, FROM);
-        Entry source = names.find(from).orElseThrow(() -> new HttpException(400, "there is no file " + from));
+        Entry source = names.find(from).orElseThrow(() -> new HttpException(400, "source file " + from + " does not exist"));
         boolean isOnlyDirectory = EntryMode.isDirectory(source) && !FileReads.hasData(source);
-        if (isOnlyDirectory) throw new HttpException(400, from + " is a directory; only files are copied");
+        if (isOnlyDirectory) throw new HttpException(400, from + " is a directory; only files can be copied");
         PartialWrites.requirePlain(source);
         requireSame(request, "copy.src", Optional.of(source));
         RequestPath target = RequestPath.of(request);
         EntryPath to = writes.isDirectory(target) ? target.child(from.name()) : target.path();
-        if (to.equals(from)) throw new HttpException(400, from + " would be copied onto itself");
+        if (to.equals(from)) throw new HttpException(400, "cannot copy " + from + " onto itself");
         boolean overwrites = BooleanParameter.of(request, "overwrite").orElse(false);
         boolean dataOnly = BooleanParameter.of(request, "dataOnly").orElse(false);
         Precondition mayReplace = RequestConditions.of(request, to).and(current -> {
             requireSame(request, "copy.dst", current);
             if (current.isEmpty() || overwrites) return;
-            throw new NamespaceException(Reason.ALREADY_EXISTS, to + "; overwrite=true replaces it");
+            throw new NamespaceException(Reason.ALREADY_EXISTS, to + "; use overwrite=true to replace it");
         });
         try {
             // Checked before the data is copied, and again when the entry is written.
@@ -110,7 +110,7 @@ final class Copies {
                 Entry next = entry(source, copy, dataOnly ? current : Optional.empty(), ttlSeconds);
                 // The data must not expire before the entry.
                 if (next.getAttributes().getTtlSec() == ttlSeconds) return next;
-                throw new NamespaceException(Reason.BUSY, to + " was replaced meanwhile; send the request again");
+                throw new NamespaceException(Reason.BUSY, to + " was replaced concurrently; retry the request");
             }, WriteOptions.DEFAULT.complete().onlyIf(mayReplace)));
         }
     }
@@ -157,6 +157,6 @@ final class Copies {
         String expected = request.parameter(parameter).orElse("");
         if (expected.isEmpty()) return;
         boolean same = found.isPresent() && Long.toUnsignedString(value.applyAsLong(found.get())).equals(expected);
-        if (!same) throw new HttpException(412, parameter + " is not " + expected);
+        if (!same) throw new HttpException(412, parameter + " does not match " + expected);
     }
 }

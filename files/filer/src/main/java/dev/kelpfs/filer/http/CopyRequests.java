@@ -31,7 +31,7 @@ final class CopyRequests {
         String known = id.isEmpty() ? null : done.getIfPresent(id);
         if (known == null) return false;
         if (known.equals(what)) return true;
-        throw new HttpException(409, "copy.requestId " + id + " belongs to another copy, which was made a moment ago");
+        throw new HttpException(409, "copy.requestId " + id + " was recently used for a different copy");
     }
 
     void done(String id, String what) {

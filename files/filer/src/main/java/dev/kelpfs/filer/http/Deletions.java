@@ -26,7 +26,7 @@ final class Deletions {
 
     Response delete(Request request) throws IOException {
         EntryPath path = RequestPath.of(request).path();
-        if (path.isRoot()) throw new HttpException(400, "the root cannot be deleted; delete what is in it");
+        if (path.isRoot()) throw new HttpException(400, "cannot delete the root; delete its contents instead");
         DeleteOptions options = DeleteOptions.DEFAULT.onlyIf(RequestConditions.of(request, path));
         if (BooleanParameter.of(request, "recursive").orElse(usuallyRecursive)) options = options.recursively();
         if (BooleanParameter.of(request, "skipChunkDeletion").orElse(false)) options = options.keepingData();
@@ -36,7 +36,7 @@ final class Deletions {
             return Response.of(204);
         } catch (NamespaceException refused) {
             if (refused.reason() != NamespaceException.Reason.NOT_EMPTY) throw Refusals.of(refused);
-            throw new HttpException(500, refused.getMessage() + "; ?recursive=true deletes it with all that it holds");
+            throw new HttpException(500, refused.getMessage() + "; use ?recursive=true to delete it with its contents");
         }
     }
 }

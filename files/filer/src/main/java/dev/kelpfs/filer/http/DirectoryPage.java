@@ -53,19 +53,19 @@ final class DirectoryPage implements Listings.Output {
                 <header>
                 <nav aria-label="Path"><ol>%s</ol></nav>
                 <form class="filter" method="get">
-                <input type="search" name="namePattern" value="%s" placeholder="Filter, such as *.jpg" aria-label="Filter by name"></form>
+                <input type="search" name="namePattern" value="%s" placeholder="Filter, e.g. *.jpg" aria-label="Filter by name"></form>
                 </header>
                 <main>
                 <div class="tools">
                 <form class="upload" method="post" enctype="multipart/form-data" action="%3$s">
                 <input type="file" name="file" multiple required aria-label="Files to upload"><button>Upload</button></form>
                 <form class="folder" method="post" action="%3$s">
-                <input name="name" required maxlength="255" placeholder="New folder" aria-label="Name of a new folder">
+                <input name="name" required maxlength="255" placeholder="New folder" aria-label="New folder name">
                 <button name="do" value="folder">Create</button></form>
                 </div>
                 <ul class="progress" aria-live="polite"></ul>
                 <table>
-                <thead><tr><th scope="col">Name<th scope="col">Size<th scope="col">Changed<th></thead>
+                <thead><tr><th scope="col">Name<th scope="col">Size<th scope="col">Modified<th></thead>
                 <tbody>
                 """.formatted(breadcrumbs(), escaped(pattern), PageForms.action(directory)));
         return this;
@@ -82,7 +82,7 @@ final class DirectoryPage implements Listings.Output {
         Instant changed = Instant.ofEpochSecond(Math.clamp(entry.getAttributes().getMtime(), 0, LAST_SECOND));
         out.write("""
                 <tr class="%s"><td><a href="%s">%3$s</a><td data-sort="%4$d">%5$s<td><time datetime="%6$s">%7$s</time>
-                <td><details><summary aria-label="Change %3$s"></summary><form method="post" action="%8$s">
+                <td><details><summary aria-label="Actions for %3$s"></summary><form method="post" action="%8$s">
                 <input type="hidden" name="name" value="%3$s"><input name="to" value="%3$s" required aria-label="New name">
                 <button name="do" value="rename">Rename</button>%9$s</form></details>
                 """.formatted(
@@ -95,8 +95,8 @@ final class DirectoryPage implements Listings.Output {
     public void end(String last, boolean hasMore) throws IOException {
         out.write("</tbody>\n</table>\n");
         if (directories + files == 0) {
-            out.write("<p class=\"empty\">" + (pattern.isEmpty() ? "Nothing here yet. Upload a file, or drop some on this page."
-                    : "No name matches. <a href=\"" + address(directory) + "\">Show all</a>") + "</p>\n");
+            out.write("<p class=\"empty\">" + (pattern.isEmpty() ? "This folder is empty. Upload a file or drop files onto this page."
+                    : "No matching names. <a href=\"" + address(directory) + "\">Show all</a>") + "</p>\n");
         }
         if (hasMore) {
             String filter = pattern.isEmpty() ? "" : "&amp;namePattern=" + URLEncoder.encode(pattern, UTF_8);

@@ -28,8 +28,7 @@ final class EncodedBody {
         byte[] begin = in.readNBytes(GZIP_MAGIC.length);
         boolean isGzip = begin.length == GZIP_MAGIC.length && begin[0] == GZIP_MAGIC[0] && begin[1] == GZIP_MAGIC[1];
         if (begin.length > 0 && !isGzip) {
-            throw new HttpException(400, "Content-Encoding is gzip, but the data is not compressed; nothing was stored; leave the"
-                    + " header away");
+            throw new HttpException(400, "Content-Encoding is gzip, but the data is not compressed; nothing was stored; omit the header");
         }
         PushbackInputStream all = new PushbackInputStream(in, GZIP_MAGIC.length);
         all.unread(begin);

@@ -45,10 +45,10 @@ record EntryFactory(HttpSettings.Owner owner, Instant now) {
             throws NamespaceException {
         Entry known = current.orElseGet(() -> file(WrittenContent.NOTHING, file, options));
         if (EntryMode.isDirectory(known)) throw new NamespaceException(Reason.IS_DIRECTORY, path);
-        if (!known.getContent().isEmpty()) throw new NamespaceException(Reason.INVALID, path + " has its content inside its entry");
+        if (!known.getContent().isEmpty()) throw new NamespaceException(Reason.INVALID, path + " has inline content");
         boolean livesOn = known.getAttributes().getTtlSec() == 0 && options.ttlSeconds() > 0;
         if (livesOn || EntryContent.isRemoteOnly(known)) {
-            throw new NamespaceException(Reason.BUSY, path + " was replaced meanwhile; send the request again");
+            throw new NamespaceException(Reason.BUSY, path + " was replaced concurrently; retry the request");
         }
         long end = EntryContent.size(known);
         // The newest chunk is visible, so the new one must be newer than all others, even if the clock was set back.

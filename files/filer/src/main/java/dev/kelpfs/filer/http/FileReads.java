@@ -136,8 +136,7 @@ final class FileReads {
 
     private Response content(Request request, EntryPath path, Entry entry) throws IOException, InterruptedException {
         if (EntryContent.isEncryptedByGateway(entry)) {
-            throw new HttpException(403, path + " is encrypted by the S3 gateway, and can only be read there;"
-                    + " ?metadata=true shows its entry");
+            throw new HttpException(403, path + " is encrypted by the S3 gateway and can only be read through it;" + " use ?metadata=true to view its entry");
         }
         String tag = tag(entry);
         Optional<Response> withoutContent = withoutContent(request, entry, tag);

@@ -112,8 +112,7 @@ final class FileWrites {
         String collection = options.place().collection();
         Optional<String> bucket = buckets.of(path);
         if (bucket.isPresent() && !collection.isEmpty() && !collection.equals(bucket.get())) {
-            throw new HttpException(400, "the data of the bucket " + bucket.get() + " is in the collection of that name, not in "
-                    + collection + "; nothing was stored; leave collection away");
+            throw new HttpException(400, "bucket " + bucket.get() + " stores its data in the collection of the same name, not in " + collection + "; nothing was stored; omit the collection parameter");
         }
     }
 
@@ -126,8 +125,7 @@ final class FileWrites {
         if (target.isDirectory()) return true;
         Optional<Entry> found = names.find(target.path()).filter(EntryMode::isDirectory);
         if (found.filter(FileReads::hasData).isPresent()) {
-            throw new HttpException(409, target.path() + " is a file, and a directory too, since something was stored below it; nothing was"
-                    + " changed; add a slash to store a file below it, or delete the directory to replace the file");
+            throw new HttpException(409, target.path() + " is both a file and a directory, because something was stored below it; nothing was changed;" + " add a trailing slash to store a file inside it, or delete the directory to replace the file");
         }
         return found.isPresent();
     }
@@ -175,8 +173,7 @@ final class FileWrites {
         if (current.isPresent()) return Ttl.covering(Math.max(0, current.get().getAttributes().getTtlSec()));
         Ttl ofPath = usualTtl(path);
         if (options.ttl().filter(Ttl::isNone).isPresent() && !ofPath.isNone()) {
-            throw new HttpException(400, "ttl=0: files at " + path + " expire after " + ofPath + ", by a rule (fs.configure); nothing was"
-                    + " stored; store it elsewhere, or change the rule");
+            throw new HttpException(400, "ttl=0: a path rule (fs.configure) expires files at " + path + " after " + ofPath + "; nothing was stored; store the file elsewhere or change the rule");
         }
         return options.ttl().orElse(ofPath);
     }

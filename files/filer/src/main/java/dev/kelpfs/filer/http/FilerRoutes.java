@@ -114,7 +114,7 @@ public final class FilerRoutes {
         return all.fallback(EventLoopHandler.blocking(request -> {
                     boolean isOpen = request.isRead() || request.method().name().equals("OPTIONS");
                     if (isOpen) return routes.dispatch(request);
-                    throw new HttpException(405, "this port is for reading only");
+                    throw new HttpException(405, "this port is read-only");
                 })).build();
     }
 
@@ -210,8 +210,7 @@ public final class FilerRoutes {
     /** Content would be thrown away, although the client may have meant to store it. */
     private static void requireNoContent(Request request, String what) {
         if (request.contentLength() == 0) return;
-        throw new HttpException(400, what + " has no content, but this request has; nothing was changed; upload a file by a request without"
-                + " these parameters");
+        throw new HttpException(400, what + " request must not have a body; nothing was changed; to upload a file, omit these parameters");
     }
 
     private Response delete(Request request) throws IOException {

@@ -32,7 +32,7 @@ final class HealthCheck {
             names.find(ANY);
             return Response.of(200);
         } catch (IOException broken) {
-            throw new HttpException(503, "the store does not answer: " + broken.getMessage());
+            throw new HttpException(503, "metadata store is unavailable: " + broken.getMessage());
         }
     }
 }

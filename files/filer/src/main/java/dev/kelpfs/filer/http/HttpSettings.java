@@ -56,7 +56,7 @@ public record HttpSettings(
 
         public Resumable {
             boolean works = path.isEmpty() || (path.startsWith("/") && path.length() > 1 && !path.endsWith("/"));
-            if (!works) throw new IllegalArgumentException("tusBasePath is a path such as /.tus, or empty; got \"" + path + "\"");
+            if (!works) throw new IllegalArgumentException("tusBasePath must be empty or a path such as /.tus, got \"" + path + "\"");
             if (maxBytes < 1) throw new IllegalArgumentException("tusMaxSizeMB must be at least 1, got " + maxBytes + " bytes");
             if (life.toSeconds() < 1) throw new IllegalArgumentException("tusSessionExpiry must be at least 1s, got " + life);
         }

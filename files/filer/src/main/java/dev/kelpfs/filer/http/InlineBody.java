@@ -30,6 +30,6 @@ final class InlineBody extends FilterInputStream {
         int count = in.read(to, offset, length);
         bytes += Math.max(0, count);
         if (bytes < WriteTerms.MAX_INLINE_BYTES) return count;
-        throw new HttpException(413, "saveInside is for new files below " + WriteTerms.MAX_INLINE_BYTES + " bytes");
+        throw new HttpException(413, "saveInside applies only to new files smaller than " + WriteTerms.MAX_INLINE_BYTES + " bytes");
     }
 }

@@ -39,6 +39,6 @@ record ListingQuery(long limit, String after, Optional<NamePattern> pattern, Opt
         } catch (NumberFormatException noNumber) {
             // Refused below.
         }
-        throw new HttpException(400, "limit is the largest number of entries, 0 or more, got \"" + text + "\"");
+        throw new HttpException(400, "limit must be a non-negative number of entries, got \"" + text + "\"");
     }
 }

@@ -30,7 +30,7 @@ final class Moves {
     Response move(Request request) throws IOException {
         RequestPath target = RequestPath.of(request);
         EntryPath from = source(request, FROM);
-        if (from.isRoot()) throw new HttpException(400, "the root stays where it is");
+        if (from.isRoot()) throw new HttpException(400, "cannot move the root");
         EntryPath to = target.isDirectory() ? target.child(from.name()) : target.path();
         tokens.requireReplaceable(from);
         tokens.requireReplaceable(to);

@@ -25,7 +25,7 @@ final class NamePattern {
     /** @throws HttpException 400 if it is too long */
     static NamePattern of(String text) {
         if (text.length() <= MOST_CHARACTERS) return new NamePattern(text.codePoints().toArray());
-        throw new HttpException(400, "a pattern for names has at most " + MOST_CHARACTERS + " characters, got " + text.length());
+        throw new HttpException(400, "name pattern must be at most " + MOST_CHARACTERS + " characters, got " + text.length());
     }
 
     boolean matches(String name) {

@@ -89,7 +89,7 @@ final class PageForms {
             }
             case "delete" -> {
                 if (!deletesDirectories && names.find(path).filter(EntryMode::isDirectory).isPresent()) {
-                    throw new HttpException(403, "directories are not deleted on this page; see -ui.deleteDir of the filer");
+                    throw new HttpException(403, "deleting directories from this page is disabled; see the filer's -ui.deleteDir flag");
                 }
                 tokens.requireReplaceable(path);
                 names.requireNoVersions(path);
@@ -101,7 +101,7 @@ final class PageForms {
                     return question(directory, path);
                 }
             }
-            default -> throw new HttpException(400, "the form does not say what to do");
+            default -> throw new HttpException(400, "missing or unknown form action");
         }
         return shown(directory);
     }
@@ -113,27 +113,27 @@ final class PageForms {
     private static Response question(EntryPath directory, EntryPath path) {
         return PageText.page(200).body(PageText.head("Delete " + path.name()) + """
                 <main class="message">
-                <h1>Delete %1$s with everything in it?</h1>
+                <h1>Delete %1$s and all its contents?</h1>
                 <form method="post" action="%2$s">
                 <input type="hidden" name="name" value="%1$s"><input type="hidden" name="recursive" value="true">
-                <button name="do" value="delete">Delete</button> <a href="%3$s">Keep it</a></form>
+                <button name="do" value="delete">Delete</button> <a href="%3$s">Cancel</a></form>
                 </main>
                 """.formatted(escaped(path.name()), action(directory), address(directory)));
     }
 
     private static Response failed(EntryPath directory, HttpException refused) {
-        return PageText.page(refused.status()).body(PageText.head("Not done") + """
+        return PageText.page(refused.status()).body(PageText.head("Operation failed") + """
                 <main class="message">
-                <h1>This was not done</h1>
+                <h1>Operation failed</h1>
                 <p>%s</p>
-                <p><a href="%s">Back to the files</a></p>
+                <p><a href="%s">Back to folder</a></p>
                 </main>
                 """.formatted(escaped(refused.reason()), address(directory)));
     }
 
     private static Query fields(Request request) throws IOException {
         byte[] body = new BodyInputStream(request.body()).readNBytes(MAX_BYTES + 1);
-        if (body.length > MAX_BYTES) throw new HttpException(413, "the form has more than " + MAX_BYTES + " bytes");
+        if (body.length > MAX_BYTES) throw new HttpException(413, "form exceeds " + MAX_BYTES + " bytes");
         return Query.parse(new String(body, StandardCharsets.ISO_8859_1));
     }
 }

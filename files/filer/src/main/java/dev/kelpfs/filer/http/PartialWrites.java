@@ -38,7 +38,7 @@ final class PartialWrites {
      */
     static void requirePlain(Entry file) {
         if (!EntryContent.isEncryptedByGateway(file)) return;
-        throw new HttpException(400, "the file is encrypted by the S3 gateway; copy or replace it there; nothing was changed");
+        throw new HttpException(400, "file is encrypted by the S3 gateway; nothing was changed; copy or replace it through the gateway");
     }
 
     private static String encoding(ByteString header) {
@@ -46,7 +46,6 @@ final class PartialWrites {
     }
 
     private static void refuse(String what, String kept, String sent) {
-        throw new HttpException(400, "the file has the " + what + " " + kept + ", not " + sent
-                + ", and a change of a part of it keeps that; nothing was stored; leave " + what + " away, or store the whole file again");
+        throw new HttpException(400, "file has " + what + " " + kept + ", not " + sent + ", and a partial write cannot change that; nothing was stored; omit " + what + " or upload the whole file again");
     }
 }

@@ -53,8 +53,8 @@ final class Refusals {
         int status = said.httpStatus().orElse(0);
         boolean isOverload = status == 429 || status == 503;
         boolean mayPass = isOverload || said.reason() == KelpException.Reason.UNAVAILABLE || said.getCause() instanceof IOException;
-        return mayPass ? new HttpException(503, "the servers that have the data of this file cannot be reached now; try again later")
-                : new HttpException(500, "the data of this file cannot be read; the log of the filer says why");
+        return mayPass ? new HttpException(503, "the servers storing this file are currently unreachable; try again later")
+                : new HttpException(500, "failed to read the file data; see the filer log for details");
     }
 
     /** The same for a move or copy; impossible requests get 400. */

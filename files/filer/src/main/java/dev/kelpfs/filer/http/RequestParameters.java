@@ -15,13 +15,13 @@ import java.util.stream.Stream;
 enum RequestParameters {
     UPLOAD("an upload", List.of("collection", "dataCenter", "dataNode", "disk", "fsync", "maxMB", "mode", "offset", "op", "overwrite",
             "rack", "replication", "saveInside", "skipCheckParentDir", "ttl")),
-    DIRECTORY("a new directory", List.of("fsync", "mode", "skipCheckParentDir")),
+    DIRECTORY("directory creation", List.of("fsync", "mode", "skipCheckParentDir")),
     RESUMABLE("a resumable upload", List.of()),
     MOVE("a move", List.of(Moves.FROM, "overwrite")),
     COPY("a copy", List.of(Copies.FROM, "copy.dstInode", "copy.dstMtime", "copy.dstSize", "copy.requestId", "copy.srcInode",
             "copy.srcMtime", "copy.srcSize", "dataOnly", "overwrite")),
-    DELETION("a deletion", List.of("recursive", "skipChunkDeletion")),
-    TAGS("a change of tags", List.of(TagRequests.PARAMETER));
+    DELETION("a delete", List.of("recursive", "skipChunkDeletion")),
+    TAGS("a tag update", List.of(TagRequests.PARAMETER));
 
     private static final KnownParameters ALL = KnownParameters.of(
             Stream.of(values()).flatMap(kind -> kind.names.stream()).distinct().toList());
@@ -44,7 +44,7 @@ enum RequestParameters {
         for (RequestParameters other : List.of(UPLOAD, MOVE, COPY)) {
             for (String name : other.names) {
                 if (names.contains(name) || request.parameter(name).orElse("").isEmpty()) continue;
-                String known = names.isEmpty() ? "" : ", which knows " + String.join(", ", names);
+                String known = names.isEmpty() ? "" : ", which supports " + String.join(", ", names);
                 throw new HttpException(400, name + " has no effect on " + what + known + "; nothing was changed");
             }
         }

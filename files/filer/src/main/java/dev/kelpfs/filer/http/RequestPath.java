@@ -20,7 +20,7 @@ record RequestPath(EntryPath path, boolean isDirectory) {
         String path = request.path();
         // Decoding replaces invalid UTF-8 by this character. It is valid only if the request has it encoded.
         boolean hasOtherBytes = path.indexOf(REPLACEMENT) >= 0 && !request.rawPath().toUpperCase(Locale.ROOT).contains(REPLACEMENT_ENCODED);
-        if (hasOtherBytes) throw new HttpException(400, "the path has bytes that are no UTF-8");
+        if (hasOtherBytes) throw new HttpException(400, "path is not valid UTF-8");
         return new RequestPath(pathOf(path), path.endsWith("/"));
     }
 

@@ -53,7 +53,7 @@ final class SmallChunks {
         try {
             join(path, file, from.getAsLong());
         } catch (IOException | NamespaceException failed) {
-            LOG.warn("the small chunks of {} ({} in all) were not merged: {}", path, file.getChunksCount(), failed.getMessage());
+            LOG.warn("failed to merge the small chunks of {} ({} chunks in total): {}", path, file.getChunksCount(), failed.getMessage());
         }
     }
 

@@ -35,10 +35,10 @@ final class TagRequests {
 
     Response put(Request request) throws IOException {
         Map<String, ByteString> tags = StoredHeaders.tags(request);
-        if (tags.isEmpty()) throw new HttpException(400, "no header begins with Seaweed-, so there is no tag to set");
+        if (tags.isEmpty()) throw new HttpException(400, "no tags to set: no header starts with Seaweed-");
         for (String name : tags.keySet()) {
             if (StoredHeaders.isTag(name)) continue;
-            throw new HttpException(400, name + " is a setting of S3 gateways, which only they change; nothing was changed");
+            throw new HttpException(400, name + " is reserved for S3 gateways; nothing was changed");
         }
         edit(request, entry -> entry.toBuilder().putAllExtended(tags).build());
         return Response.of(202);

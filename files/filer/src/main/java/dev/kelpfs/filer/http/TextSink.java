@@ -29,7 +29,7 @@ final class TextSink {
             sink.write(ByteBuffer.wrap(text.toString().getBytes(UTF_8)));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the server stops");
+            throw new InterruptedIOException("server is shutting down");
         }
         text.setLength(0);
     }

@@ -93,8 +93,7 @@ final class TokenGuard {
 
     private static void requireKey(TokenKey key, String what, String setting) {
         if (key.isSet()) return;
-        throw new HttpException(403, "directories with secrets are " + what + " over gRPC, as weed shell does it, or over HTTP with a"
-                + " token: set " + setting + " in security.toml");
+        throw new HttpException(403, "directories containing secrets can only be " + what + " over gRPC (as weed shell does) or over HTTP with a token; set " + setting + " in security.toml");
     }
 
     private static boolean isBelowOne(EntryPath path, List<String> prefixes) {

@@ -77,18 +77,18 @@ final class TusHandler {
         boolean isPreflight = request.header(HttpHeaderNames.ACCESS_CONTROL_REQUEST_METHOD).isPresent();
         if (method.equals("OPTIONS") && (!isUpload || isPreflight)) return capabilities();
         if (!request.header(RESUMABLE).orElse("").equals(TusHeaders.VERSION)) {
-            throw new HttpException(412, "the header " + RESUMABLE + ": " + TusHeaders.VERSION + " is missing");
+            throw new HttpException(412, "missing header " + RESUMABLE + ": " + TusHeaders.VERSION);
         }
         if (!isUpload) {
             if (method.equals("POST")) return create(request);
-            throw new HttpException(405, "uploads begin with POST");
+            throw new HttpException(405, "uploads must be created with POST");
         }
         EntryPath path = uploadPath(request.path());
         return switch (method) {
             case "HEAD" -> describe(request, path);
             case "PATCH" -> append(request, path);
             case "DELETE" -> delete(request, path);
-            default -> throw new HttpException(405, "an upload knows HEAD, PATCH and DELETE");
+            default -> throw new HttpException(405, "an upload supports only HEAD, PATCH and DELETE");
         };
     }
 
@@ -112,9 +112,9 @@ final class TusHandler {
             return created;
         }
         if (!concat.isEmpty() && !concat.equals(PARTIAL)) {
-            throw new HttpException(400, CONCAT + " is \"partial\" or begins with \"final;\", got \"" + concat + "\"");
+            throw new HttpException(400, CONCAT + " must be \"partial\" or start with \"final;\", got \"" + concat + "\"");
         }
-        long bytes = TusHeaders.number(request, LENGTH).orElseThrow(() -> new HttpException(400, "the header " + LENGTH + " is missing"));
+        long bytes = TusHeaders.number(request, LENGTH).orElseThrow(() -> new HttpException(400, "missing " + LENGTH + " header"));
         requireLength(bytes);
         TusUpload upload = new TusUpload(target, bytes, TusHeaders.mime(request), writes.usualTtl(target), StoredHeaders.of(request),
                 concat.equals(PARTIAL));
@@ -133,32 +133,31 @@ final class TusHandler {
         if (!path.endsWith("/")) return target;
         String name = TusHeaders.metadata(request, "filename");
         if (!name.isEmpty()) return new RequestPath(target, true).child(name);
-        throw new HttpException(400, "the name of the new file is missing: after the last slash of the path, or as filename in"
-                + " Upload-Metadata");
+        throw new HttpException(400, "missing file name; append it to the path or set filename in Upload-Metadata");
     }
 
     /** The target may change until the upload is complete. */
     private static void requireNoConditions(Request request, EntryPath target) {
         if (RequestConditions.of(request, target) == Precondition.NONE) return;
-        throw new HttpException(400, "resumable uploads know no conditions (If-Match and others); nothing was stored");
+        throw new HttpException(400, "resumable uploads do not support preconditions such as If-Match; nothing was stored");
     }
 
     private void requireLength(long bytes) {
         if (bytes > maxBytes) {
             throw new HttpException(
-                    413, "a resumable upload has at most " + maxBytes + " bytes (-tusMaxSizeMB of the filer), got " + bytes);
+                    413, "resumable uploads are limited to " + maxBytes + " bytes (filer flag -tusMaxSizeMB), got " + bytes);
         }
     }
 
     /** Concatenates partial uploads, given by their URLs, to one file. */
     private void join(Request request, EntryPath target, String addresses) throws NamespaceException, IOException {
-        if (request.contentLength() != 0) throw new HttpException(403, "a final upload has no body");
+        if (request.contentLength() != 0) throw new HttpException(403, "a final upload must not have a body");
         List<EntryPath> parts = new ArrayList<>();
         Ttl ttl = writes.usualTtl(target);
         long bytes = 0;
         for (String address : addresses.strip().split("\\s+")) {
             int at = address.indexOf(uploadBase);
-            if (at < 0) throw new HttpException(400, "\"" + address + "\" is no address of an upload");
+            if (at < 0) throw new HttpException(400, "\"" + address + "\" is not an upload URL");
             EntryPath path = uploadPath(address.substring(at));
             Entry part = find(path);
             TusUpload upload = TusUpload.of(part);
@@ -166,8 +165,7 @@ final class TusHandler {
             if (!upload.isPartial()) throw new HttpException(400, address + " is not a partial upload");
             if (TusUpload.offset(part) != upload.bytes()) throw new HttpException(400, address + " is not complete");
             if (!upload.ttl().equals(ttl)) {
-                throw new HttpException(400, address + " was sent for " + upload.target() + ", where files have another time to live"
-                        + " than at " + target);
+                throw new HttpException(400, address + " was uploaded for " + upload.target() + ", which has a different TTL than " + target);
             }
             parts.add(path);
             bytes += upload.bytes();
@@ -188,14 +186,14 @@ final class TusHandler {
 
     private Response append(Request request, EntryPath path) throws NamespaceException, IOException {
         if (!request.header(HttpHeaderNames.CONTENT_TYPE).orElse("").equals(TusHeaders.CONTENT_TYPE)) {
-            throw new HttpException(415, "the Content-Type must be " + TusHeaders.CONTENT_TYPE);
+            throw new HttpException(415, "Content-Type must be " + TusHeaders.CONTENT_TYPE);
         }
-        long offset = TusHeaders.number(request, OFFSET).orElseThrow(() -> new HttpException(400, "the header " + OFFSET + " is missing"));
+        long offset = TusHeaders.number(request, OFFSET).orElseThrow(() -> new HttpException(400, "missing " + OFFSET + " header"));
         Entry entry = find(path);
         TusUpload upload = TusUpload.of(entry);
         tokens.require(request, List.of(upload.target()));
         if (TusUpload.offset(entry) != offset) {
-            throw new HttpException(409, "the upload has " + TusUpload.offset(entry) + " bytes, and the next ones begin at " + offset);
+            throw new HttpException(409, "offset mismatch: the upload has " + TusUpload.offset(entry) + " bytes, but the request starts at " + offset);
         }
         long now = append(request, path, upload, offset);
         if (now == upload.bytes() && !upload.isPartial()) uploads.complete(List.of(path), upload);
@@ -204,11 +202,11 @@ final class TusHandler {
 
     private long append(Request request, EntryPath path, TusUpload upload, long offset) throws NamespaceException, IOException {
         if (request.headers().contains(CHECKSUM)) {
-            throw new HttpException(400, CHECKSUM + " is not checked here, as Tus-Extension says; nothing was stored; leave it away");
+            throw new HttpException(400, CHECKSUM + " is not supported (see Tus-Extension); nothing was stored; omit the header");
         }
         long bytes = request.contentLength();
-        if (bytes < 0) throw new HttpException(400, "the header Content-Length is missing");
-        if (bytes > upload.bytes() - offset) throw new HttpException(413, "that is more than was announced; nothing was stored");
+        if (bytes < 0) throw new HttpException(400, "missing Content-Length header");
+        if (bytes > upload.bytes() - offset) throw new HttpException(413, "request exceeds the declared upload length; nothing was stored");
         return uploads.append(path, upload, offset, bytes, new BodyInputStream(request.body()));
     }
 
@@ -222,14 +220,14 @@ final class TusHandler {
     }
 
     private Entry find(EntryPath path) throws IOException {
-        return uploads.find(path).orElseThrow(() -> new HttpException(404, "there is no such upload; it may be complete"));
+        return uploads.find(path).orElseThrow(() -> new HttpException(404, "no such upload; it may have already completed"));
     }
 
     private EntryPath uploadPath(String address) {
         try {
             return TusUpload.DIRECTORY.child(UUID.fromString(address.substring(uploadBase.length())).toString());
         } catch (IllegalArgumentException noId) {
-            throw new HttpException(404, "there is no such upload");
+            throw new HttpException(404, "no such upload");
         }
     }
 }

@@ -46,7 +46,7 @@ final class TusHeaders {
             try {
                 return new String(Base64.getDecoder().decode(parts[1].strip()), StandardCharsets.UTF_8);
             } catch (IllegalArgumentException unreadable) {
-                throw new HttpException(400, "Upload-Metadata has a value for " + key + " that is no base64; nothing was stored");
+                throw new HttpException(400, "Upload-Metadata value for " + key + " is not valid Base64; nothing was stored");
             }
         }
         return "";

@@ -127,7 +127,7 @@ final class TusUploads {
     private Entry created(Entry file, long seconds) throws NamespaceException {
         Entry made = file.toBuilder().setAttributes(file.getAttributes().toBuilder().setCrtime(seconds)).build();
         if (!Expiry.isExpired(made, clock.instant().getEpochSecond())) return made;
-        throw new NamespaceException(Reason.INVALID, "the upload took longer than the time to live of its path; send it again, faster");
+        throw new NamespaceException(Reason.INVALID, "the upload took longer than the TTL of its path; upload it again within the TTL");
     }
 
     private void sweep() throws IOException {

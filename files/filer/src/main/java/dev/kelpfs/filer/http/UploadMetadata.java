@@ -56,8 +56,7 @@ record UploadMetadata(String mime, ByteString md5, Map<String, ByteString> heade
     /** @throws HttpException 400 if the content does not have the required digest */
     void check(ByteString received) {
         if (md5.isEmpty() || md5.equals(received)) return;
-        throw new HttpException(400, "Content-MD5 says " + hex(md5) + ", but the data that came has " + hex(received)
-                + "; nothing was stored; send it again");
+        throw new HttpException(400, "Content-MD5 mismatch: expected " + hex(md5) + ", computed " + hex(received) + "; nothing was stored; retry the upload");
     }
 
     /** Parses a digest in base64, as in HTTP, or in hex. */

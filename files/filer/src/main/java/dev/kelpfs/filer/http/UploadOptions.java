@@ -44,14 +44,13 @@ record UploadOptions(
         Query query = request.query();
         boolean appends = isAppend(text(query, "op"));
         OptionalLong offset = offset(text(query, "offset"));
-        if (appends && offset.orElse(0) > 0) throw new HttpException(400, "op=append and an offset exclude each other");
+        if (appends && offset.orElse(0) > 0) throw new HttpException(400, "op=append and offset are mutually exclusive");
         Place place = new Place(
                 text(query, "collection"), text(query, "replication"), text(query, "disk"), text(query, "dataCenter"), text(query, "rack"),
                 text(query, "dataNode"));
         boolean isInline = BooleanParameter.of(request, "saveInside").orElse(false);
         if (isInline && !place.equals(Place.ANY)) {
-            throw new HttpException(400, "saveInside keeps the content with the names, not at volume servers, so nothing else can say where"
-                    + " it goes; leave saveInside or the place away; nothing was stored");
+            throw new HttpException(400, "saveInside stores the content in the metadata store and cannot be combined with placement" + " parameters; nothing was stored; omit one or the other");
         }
         return new UploadOptions(
                 place, ttl(text(query, "ttl")), BooleanParameter.of(request, "fsync"), isInline,
@@ -127,14 +126,14 @@ record UploadOptions(
         } catch (IllegalArgumentException unreadable) {
             throw new HttpException(400, String.valueOf(unreadable.getMessage()));
         }
-        throw new HttpException(400, "ttl is at most 68 years, got \"" + text + "\"; without it, a file is kept for ever");
+        throw new HttpException(400, "ttl must be at most 68 years, got \"" + text + "\"; omit it to keep the file indefinitely");
     }
 
     /** A misspelt {@code append} would replace the whole file. */
     private static boolean isAppend(String operation) {
         if (operation.isEmpty()) return false;
         if (operation.equals("append")) return true;
-        throw new HttpException(400, "op is append or missing, got \"" + operation + "\"");
+        throw new HttpException(400, "op must be append or omitted, got \"" + operation + "\"");
     }
 
     private static OptionalLong offset(String text) {
@@ -156,7 +155,7 @@ record UploadOptions(
         } catch (NumberFormatException noNumber) {
             // Refused below, like a negative one.
         }
-        throw new HttpException(400, "maxMB is the size of chunks in MiB, got \"" + text + "\"");
+        throw new HttpException(400, "maxMB must be a chunk size in MiB, got \"" + text + "\"");
     }
 
     /** Parses an octal mode, as in {@code chmod}. */
@@ -168,6 +167,6 @@ record UploadOptions(
         } catch (NumberFormatException noNumber) {
             // Refused below, like one that is too large.
         }
-        throw new HttpException(400, "mode is octal, 0 to 777, got \"" + text + "\"");
+        throw new HttpException(400, "mode must be an octal number from 0 to 777, got \"" + text + "\"");
     }
 }

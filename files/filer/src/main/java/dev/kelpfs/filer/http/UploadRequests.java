@@ -60,7 +60,7 @@ final class UploadRequests {
 
     Response put(Request request) throws IOException {
         RequestPath target = RequestPath.of(request);
-        if (target.path().isRoot()) throw new HttpException(400, "a file needs a name after the slash; nothing was stored");
+        if (target.path().isRoot()) throw new HttpException(400, "missing file name after the slash; nothing was stored");
         requireWholeFile(request);
         RequestParameters.UPLOAD.require(request);
         UploadOptions options = UploadOptions.of(request, usualChunkBytes);
@@ -90,8 +90,7 @@ final class UploadRequests {
         PushbackInputStream in = new PushbackInputStream(body, formStart.length);
         byte[] start = in.readNBytes(formStart.length);
         if (Arrays.equals(start, formStart)) {
-            throw new HttpException(400, "the body is a form, and PUT takes the file itself (curl -T); send forms by POST (curl -F without"
-                    + " -X PUT); nothing was stored");
+            throw new HttpException(400, "the body is a form, but PUT expects the raw file (curl -T); nothing was stored;" + " send forms with POST (curl -F without -X PUT)");
         }
         in.unread(start);
         return in;
@@ -108,7 +107,7 @@ final class UploadRequests {
             return JsonResponses.of(request, 201, new JsonObject().put("name", name));
         }
         if (!Boundary.isForm(type)) {
-            throw new HttpException(415, "request Content-Type isn't multipart/form-data; PUT takes a file as it is");
+            throw new HttpException(415, "request Content-Type isn't multipart/form-data; use PUT to upload a raw file");
         }
         requireWholeFile(request);
         RequestParameters.UPLOAD.require(request);
@@ -119,17 +118,16 @@ final class UploadRequests {
     /** A part of a file must not replace the whole one. Such uploads come from {@code curl -T file -C 100}. */
     private static void requireWholeFile(Request request) {
         if (!request.headers().contains(HttpHeaderNames.CONTENT_RANGE)) return;
-        throw new HttpException(400, "Content-Range: uploads are whole files; nothing was stored; ?offset= writes over a part of a file,"
-                + " ?op=append adds to its end");
+        throw new HttpException(400, "Content-Range is not supported for uploads; nothing was stored;" + " use ?offset= to overwrite part of a file or ?op=append to append");
     }
 
     private List<Receipt> store(Request request, RequestPath target, MultipartReader parts, UploadOptions options) throws IOException {
         boolean isDirectory = writes.isDirectory(target);
         Optional<PartHeaders> next = nextFile(parts);
-        if (next.isEmpty()) throw new HttpException(400, "no part of the form has a file name, so nothing was stored");
+        if (next.isEmpty()) throw new HttpException(400, "no form part has a file name; nothing was stored");
         if (!isDirectory) {
             return List.of(store(request, target.path(), parts, next.get(), options, () -> {
-                if (nextFile(parts).isPresent()) throw new HttpException(400, "several files need a path that ends with a slash");
+                if (nextFile(parts).isPresent()) throw new HttpException(400, "uploading multiple files requires a path with a trailing slash");
             }));
         }
         List<Receipt> receipts = new ArrayList<>();
@@ -138,8 +136,7 @@ final class UploadRequests {
             while (next.isPresent()) {
                 EntryPath path = target.child(next.get().fileName().orElseThrow());
                 if (!stored.add(path) && !options.changesPart()) {
-                    throw new HttpException(400, "the form has two files with the name " + path.name() + "; send each file under a name of"
-                            + " its own");
+                    throw new HttpException(400, "the form contains two files named " + path.name() + "; give each file a unique name");
                 }
                 receipts.add(store(request, path, parts, next.get(), options, Check.NONE));
                 next = nextFile(parts);
@@ -147,8 +144,7 @@ final class UploadRequests {
         } catch (HttpException refused) {
             if (receipts.isEmpty()) throw refused;
             String names = receipts.stream().map(Receipt::name).collect(Collectors.joining(", "));
-            throw new HttpException(refused.status(), "only the first files of the form were stored (" + names + "); the next one: "
-                    + refused.reason());
+            throw new HttpException(refused.status(), "only some files in the form were stored (" + names + "); the next one failed: " + refused.reason());
         }
         return receipts;
     }

@@ -27,10 +27,10 @@ record OtherFilers(KelpClient masters, RpcChannels channels, String group) {
     List<ServerAddress> list() {
         ListClusterNodesRequest request = ListClusterNodesRequest.newBuilder().setClientType("filer").setFilerGroup(group).build();
         try {
-            return masters.ask("list of filers", master -> master.listClusterNodes(request)).getClusterNodesList().stream()
+            return masters.ask("filer listing", master -> master.listClusterNodes(request)).getClusterNodesList().stream()
                     .map(node -> ServerAddress.parse(node.getAddress())).toList();
         } catch (KelpException noMaster) {
-            LOG.debug("the masters do not say which filers there are", noMaster);
+            LOG.debug("failed to list filers on the masters", noMaster);
             return List.of();
         }
     }
@@ -38,9 +38,7 @@ record OtherFilers(KelpClient masters, RpcChannels channels, String group) {
     /** Why a filer with this store must not serve beside the others, which have stores of their own; empty if there are none. */
     Optional<String> conflict(int signature) {
         return list().stream().filter(filer -> hasOtherNames(filer, signature)).findFirst()
-                .map(filer -> "filer " + filer + " of this cluster has a store of its own: what is stored there would be missing here, and"
-                        + " the other way round. Start all filers with the same -filerGroup, so that they follow each other, or this one"
-                        + " with a -filerGroup that no other has, so that it stands alone");
+                .map(filer -> "filer " + filer + " in this cluster has a separate metadata store, so neither filer would see the other's" + " files. Start all filers with the same -filerGroup to replicate between them, or give" + " this one a unique -filerGroup to run it standalone");
     }
 
     private boolean hasOtherNames(ServerAddress filer, int signature) {

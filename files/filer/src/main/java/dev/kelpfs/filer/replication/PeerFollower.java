@@ -54,7 +54,7 @@ final class PeerFollower implements AutoCloseable {
     private long markTicks;
     /** When the last message came, or was applied. */
     private volatile long messageNanos;
-    private volatile String problem = "not reached yet";
+    private volatile String problem = "not connected yet";
     private volatile boolean isRefused;
     private volatile boolean isLetIn;
     /** Whether this filer followed the other one before the present stream. */
@@ -83,7 +83,7 @@ final class PeerFollower implements AutoCloseable {
                 String failure = tryFollow();
                 if (!calls.isCancelled() && !failure.equals(problem)) {
                     problem = failure;
-                    LOG.warn("the changes of filer {} do not arrive; trying again every second: {}", address, problem);
+                    LOG.warn("cannot replicate from filer {}; retrying every second: {}", address, problem);
                 }
                 parts.ticker().sleep(RETRY);
             }
@@ -130,7 +130,7 @@ final class PeerFollower implements AutoCloseable {
     private void cancelWhenSilent(Context.CancellableContext copying) {
         try {
             while (parts.ticker().since(messageNanos).compareTo(MOST_SILENT) < 0) parts.ticker().sleep(RETRY);
-            copying.cancel(new IOException("it was silent for " + MOST_SILENT.toSeconds() + " s"));
+            copying.cancel(new IOException("no message received for " + MOST_SILENT.toSeconds() + " s"));
         } catch (InterruptedException copied) {
             Thread.currentThread().interrupt();
         }
@@ -145,14 +145,14 @@ final class PeerFollower implements AutoCloseable {
         int found = SeaweedFilerGrpc.newBlockingStub(channel).withDeadlineAfter(CONFIGURATION_SECONDS, TimeUnit.SECONDS)
                 .getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance()).getSignature();
         if (found == parts.log().signature()) {
-            return "its store is a copy of the store here; move one of the two away, and that filer copies all names";
+            return "its metadata store is a copy of this filer's; move one of the two aside, and that filer will" + " resync all metadata";
         }
         signature = found;
         parts.log().recordVersions();
         try {
             parts.others().add(found, address.toString());
         } catch (PeerRejectedException old) {
-            return "this filer does not let it in: " + old.getMessage();
+            return "rejected by this filer: " + old.getMessage();
         }
         saved = position(parts.store(), signature);
         isKnown = saved.nanos() != 0;
@@ -168,12 +168,12 @@ final class PeerFollower implements AutoCloseable {
                 apply(message);
                 if (once && (message.getComplete() || message.getCaughtUp())) return "";
             }
-            return "it ended the stream";
+            return "stream closed by the peer";
         } catch (StatusRuntimeException refused) {
             return switch (refused.getStatus().getCode()) {
-                case UNIMPLEMENTED -> "it is a filer of SeaweedFS; only filers of Kelp can follow each other";
+                case UNIMPLEMENTED -> "it is a SeaweedFS filer; only Kelp filers can replicate from each other";
                 case FAILED_PRECONDITION -> throw new PeerRejectedException(
-                        "filer " + address + " does not let this one in: " + refused.getStatus().getDescription());
+                        "filer " + address + " rejected this filer: " + refused.getStatus().getDescription());
                 default -> throw refused;
             };
         }
@@ -181,7 +181,7 @@ final class PeerFollower implements AutoCloseable {
 
     private void apply(PathStates message) throws NamespaceException, IOException {
         if (!problem.isEmpty()) {
-            LOG.info("following the changes of filer {}", address);
+            LOG.info("replicating from filer {}", address);
             problem = "";
             isRefused = false;
             isLetIn = isKnown;

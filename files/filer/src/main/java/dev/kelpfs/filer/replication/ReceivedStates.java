@@ -101,7 +101,7 @@ final class ReceivedStates {
             throw new IOException(Objects.requireNonNull(failed.getCause()).getMessage(), failed);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the filer stops");
+            throw new InterruptedIOException("filer is shutting down");
         }
     }
 

@@ -71,8 +71,7 @@ public final class Replication implements AutoCloseable {
             Optional<String> conflict = filers.conflict(parts.log().signature());
             if (conflict.isPresent()) throw new IOException(conflict.get());
             for (KnownFiler known : parts.others().list()) {
-                LOG.warn("no data of deleted files is deleted: without -filerGroup this filer does not hear whether filer {} still needs"
-                        + " it; if that does not come back, type cluster.filers -forget={} in weed shell",
+                LOG.warn("data of deleted files is not being reclaimed: without -filerGroup, this filer cannot tell" + " whether filer {} still needs it; if that filer is permanently gone, run cluster.filers" + " -forget={} in weed shell",
                         known.getAddress(), Integer.toHexString(known.getSignature()));
             }
             return;
@@ -85,14 +84,14 @@ public final class Replication implements AutoCloseable {
         boolean isLetIn = false;
         for (String address : addresses) {
             try (PeerFollower follower = new PeerFollower(ServerAddress.parse(address), parts)) {
-                LOG.info("getting the changes of filer {}; this one serves when they are here", address);
+                LOG.info("catching up from filer {} before serving requests", address);
                 follower.copy();
-                LOG.info("{} changes of filer {} are here", follower.status().getApplied(), address);
+                LOG.info("applied {} changes from filer {}", follower.status().getApplied(), address);
                 isLetIn |= follower.isLetIn();
             } catch (PeerRejectedException old) {
                 refusal = Optional.of(old);
             } catch (IOException failed) {
-                LOG.warn("this filer serves without the latest changes of filer {}; they arrive when that can be followed: {}",
+                LOG.warn("serving without the latest changes from filer {};" + " they will be applied once replication resumes: {}",
                         address, failed.getMessage());
             }
         }
@@ -112,7 +111,7 @@ public final class Replication implements AutoCloseable {
             PeerFollower follower = peers.get(known.getAddress());
             if (follower != null && follower.status().getSignature() == known.getSignature()) {
                 if (follower.status().getProblem().isEmpty()) {
-                    return Optional.of(Status.FAILED_PRECONDITION.withDescription("filer " + filer + " answers; stop it first"));
+                    return Optional.of(Status.FAILED_PRECONDITION.withDescription("filer " + filer + " is still running; stop it first"));
                 }
                 peers.remove(known.getAddress());
                 follower.close();
@@ -120,7 +119,7 @@ public final class Replication implements AutoCloseable {
             parts.others().forget(known.getSignature());
             isForgotten = true;
         }
-        return isForgotten ? Optional.empty() : Optional.of(Status.NOT_FOUND.withDescription("filer " + filer + " is not known here"));
+        return isForgotten ? Optional.empty() : Optional.of(Status.NOT_FOUND.withDescription("unknown filer " + filer));
     }
 
     /** Lists of filers have addresses with and without the gRPC port. */
@@ -134,9 +133,9 @@ public final class Replication implements AutoCloseable {
     /** Starts to follow the others. @param self the address under which the masters know this filer */
     public void start(ServerAddress self) {
         task = Optional.of(group.isEmpty()
-                ? new PeriodicTask("looking for other filers", Thread.ofVirtual().name("kelp-filer-conflicts").factory(),
+                ? new PeriodicTask("filer discovery", Thread.ofVirtual().name("kelp-filer-conflicts").factory(),
                         parts.ticker(), LOOK_FOR_CONFLICTS, this::reportConflicts).start()
-                : new PeriodicTask("looking for other filers", Thread.ofVirtual().name("kelp-filer-replication").factory(),
+                : new PeriodicTask("filer discovery", Thread.ofVirtual().name("kelp-filer-replication").factory(),
                         parts.ticker(), LOOK_FOR_FILERS, () -> followOthers(self)).startAtOnce());
     }
 
@@ -179,8 +178,7 @@ public final class Replication implements AutoCloseable {
             String store = Integer.toHexString(known.getSignature());
             status.addFollowed(FollowedFiler.newBuilder()
                     .setAddress(known.getAddress()).setSignature(known.getSignature()).setBehindMillis(-1)
-                    .setProblem("its store " + store + " is not there, and the data of deleted files waits for it; if it does not come"
-                            + " back, type cluster.filers -forget=" + store));
+                    .setProblem("its store " + store + " is offline, which blocks reclaiming the data of deleted files;" + " if it is permanently gone, run cluster.filers -forget=" + store));
         }
         return status.build();
     }

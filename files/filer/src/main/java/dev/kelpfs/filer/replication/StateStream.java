@@ -99,7 +99,7 @@ public final class StateStream {
         log.recordVersions();
         position = log.validNanos(new LogPosition(request.getSinceNs(), request.getStart()));
         if (position != 0 && position < log.droppedUntilNanos()) {
-            throw new PeerRejectedException("it was away for longer than changes are kept there");
+            throw new PeerRejectedException("it was offline longer than the change log retention");
         }
         others.add(request.getSignature(), "");
         // A filer of an earlier release does not say that its position is from before a power loss.
@@ -130,7 +130,7 @@ public final class StateStream {
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the filer stops");
+            throw new InterruptedIOException("filer is shutting down");
         }
     }
 

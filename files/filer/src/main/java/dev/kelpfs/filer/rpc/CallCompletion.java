@@ -106,18 +106,18 @@ final class CallCompletion {
             case PeerRejectedException old -> Status.FAILED_PRECONDITION.withDescription(old.getMessage());
             case InterruptedIOException over -> Status.CANCELLED.withDescription(over.getMessage());
             case IOException store -> {
-                LOG.error("a gRPC call failed: {}", store.getMessage());
+                LOG.error("gRPC call failed: {}", store.getMessage());
                 yield Status.UNKNOWN.withDescription(store.getMessage());
             }
             default -> {
-                LOG.error("a gRPC call failed", failed);
-                yield Status.INTERNAL.withDescription("internal error of the filer; see its log: " + failed);
+                LOG.error("gRPC call failed", failed);
+                yield Status.INTERNAL.withDescription("internal filer error; see the filer log: " + failed);
             }
         };
     }
 
     /** @throws StatusException INVALID_ARGUMENT with the name of the part if it is missing */
     static void require(boolean isThere, String part) throws StatusException {
-        if (!isThere) throw Status.INVALID_ARGUMENT.withDescription("the request has no " + part).asException();
+        if (!isThere) throw Status.INVALID_ARGUMENT.withDescription("request is missing the " + part).asException();
     }
 }

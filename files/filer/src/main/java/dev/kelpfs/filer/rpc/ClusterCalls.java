@@ -144,7 +144,7 @@ final class ClusterCalls {
                 .setIncludeEcVolumes(request.getIncludeEcVolumes())
                 .build();
         CollectionListResponse.Builder answer = CollectionListResponse.newBuilder();
-        cluster.ask("list of collections", master -> master.collectionList(wanted)).getCollectionsList()
+        cluster.ask("collection listing", master -> master.collectionList(wanted)).getCollectionsList()
                 .forEach(collection -> answer.addCollections(Collection.newBuilder().setName(collection.getName())));
         return answer.build();
     }

@@ -118,7 +118,7 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
 
     private EntryOutcome create(ConditionalCreate request) throws StatusException, IOException {
         CreateEntryRequest create = request.getCreate();
-        require(!create.getEntry().getName().isEmpty(), "name of the entry");
+        require(!create.getEntry().getName().isEmpty(), "entry name");
         EntryPath path = EntryCalls.path(create.getDirectory(), create.getEntry().getName());
         WriteOptions options = WriteOptions.DEFAULT
                 .with(request.getNeedsDirectory() ? Parents.REQUIRED : Parents.MADE_UNLESS_FILE)
@@ -167,7 +167,7 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
         EntryPath path = EntryPath.parse(request.getPath());
         try {
             if (request.getPiece().getContent().isEmpty()) return write(path, request);
-            require(request.getPiece().getContent().size() <= MAX_PIECE_BYTES, "piece of at most " + MAX_PIECE_BYTES + " bytes");
+            require(request.getPiece().getContent().size() <= MAX_PIECE_BYTES, "content piece (at most " + MAX_PIECE_BYTES + " bytes)");
             // Checked before anything is stored, and again when it is added.
             Entry file = writable(names.find(path), path, request);
             Ttl ttl = Ttl.covering(Math.max(0, file.getAttributes().getTtlSec()));
@@ -198,13 +198,13 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
         Entry file = current.orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path));
         if (EntryMode.isDirectory(file)) throw new NamespaceException(Reason.IS_DIRECTORY, path);
         if (!request.getWriter().equals(file.getExtendedMap().get(WRITER_KEY))) {
-            throw new NamespaceException(Reason.PRECONDITION_FAILED, path + " has another writer now, or was closed by somebody else");
+            throw new NamespaceException(Reason.PRECONDITION_FAILED, path + " was taken over by another writer or closed by another client");
         }
         if (!file.getContent().isEmpty()) {
-            throw new NamespaceException(Reason.INVALID, path + " has its content inside its entry; write the whole file anew");
+            throw new NamespaceException(Reason.INVALID, path + " has inline content; rewrite the whole file");
         }
         if (EntryContent.isRemoteOnly(file)) {
-            throw new NamespaceException(Reason.INVALID, path + " has its content at a remote storage; fetch it first (remote.cache)");
+            throw new NamespaceException(Reason.INVALID, "content of " + path + " is in remote storage; fetch it first (remote.cache)");
         }
         return file;
     }

@@ -69,7 +69,7 @@ final class EntryCalls {
     /** @param how the usual options of the writer */
     CreateEntryResponse create(CreateEntryRequest request, WriteOptions how) throws StatusException, NamespaceException, IOException {
         require(request.hasEntry(), "entry");
-        require(!request.getEntry().getName().isEmpty(), "name of the entry");
+        require(!request.getEntry().getName().isEmpty(), "entry name");
         long fence = log.latestNanos();
         CreateEntryResponse.Builder answer = CreateEntryResponse.newBuilder().setLogTsNs(fence).setLogSignature(log.signature());
         try {
@@ -107,7 +107,7 @@ final class EntryCalls {
 
     UpdateEntryResponse update(UpdateEntryRequest request) throws StatusException, NamespaceException, IOException {
         require(request.hasEntry(), "entry");
-        require(!request.getEntry().getName().isEmpty(), "name of the entry");
+        require(!request.getEntry().getName().isEmpty(), "entry name");
         EntryPath path = path(request.getDirectory(), request.getEntry().getName());
         long fence = log.latestNanos();
         Written written = names.edit(path, current -> request.getEntry(), WriteOptions.DEFAULT
@@ -148,7 +148,7 @@ final class EntryCalls {
             for (Map.Entry<String, ByteString> each : expected.entrySet()) {
                 ByteString now = current.orElseThrow().getExtendedOrDefault(each.getKey(), ByteString.EMPTY);
                 if (!now.equals(each.getValue())) {
-                    throw new NamespaceException(Reason.PRECONDITION_FAILED, "the extended key " + each.getKey() + " has changed");
+                    throw new NamespaceException(Reason.PRECONDITION_FAILED, "extended attribute " + each.getKey() + " has changed");
                 }
             }
         };

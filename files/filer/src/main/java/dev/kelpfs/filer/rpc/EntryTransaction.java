@@ -59,7 +59,7 @@ final class EntryTransaction {
 
     private void run() throws Exception {
         TransactionRequest first = next();
-        CallCompletion.require(first.hasBegin(), "paths to begin with");
+        CallCompletion.require(first.hasBegin(), "initial paths (begin)");
         origin = new Origin(first.getBegin().getSignaturesList(), false);
         List<EntryPath> paths = first.getBegin().getPathsList().stream().map(EntryPath::parse).toList();
         EntryOutcome outcome = EntryOutcome.getDefaultInstance();
@@ -108,7 +108,7 @@ final class EntryTransaction {
                         request.getRemove().getKeepsData() ? options.keepingData() : options);
             }
             case BEGIN, COMMIT, REQUEST_NOT_SET -> throw new NamespaceException(
-                    NamespaceException.Reason.INVALID, "a request that is unknown here, or does not belong here");
+                    NamespaceException.Reason.INVALID, "unknown or unexpected request");
         }
     }
 
@@ -116,7 +116,7 @@ final class EntryTransaction {
     private TransactionRequest next() throws IOException {
         try {
             return requests.next(MAX_SILENCE)
-                    .orElseThrow(() -> new InterruptedIOException("the client has left without a commit; nothing was changed"));
+                    .orElseThrow(() -> new InterruptedIOException("client disconnected without committing; nothing was changed"));
         } catch (TimeoutException silent) {
             throw new InterruptedIOException(silent.getMessage() + "; nothing was changed");
         }

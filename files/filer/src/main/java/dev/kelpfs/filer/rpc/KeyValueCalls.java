@@ -43,14 +43,14 @@ final class KeyValueCalls {
     KvPutResponse put(KvPutRequest request) throws StatusException {
         CallCompletion.require(!request.getKey().isEmpty(), "key");
         if (request.getKey().startsWith(OWN_KEYS)) {
-            throw Status.INVALID_ARGUMENT.withDescription("keys that begin with \"kelp.\" belong to the filer").asException();
+            throw Status.INVALID_ARGUMENT.withDescription("keys starting with \"kelp.\" are reserved for the filer").asException();
         }
         StoreTransaction change = log.begin();
         change.putValue(request.getKey(), request.getValue());
         try {
             if (isLink(request.getKey())) {
                 throw Status.INVALID_ARGUMENT.withDescription(
-                        "this key is the hard_link_id of a file, which is changed by its names; nothing was changed").asException();
+                        "this key is a file's hard_link_id and can only be modified through its paths;" + " nothing was changed").asException();
             }
             log.commit(change);
             return KvPutResponse.getDefaultInstance();

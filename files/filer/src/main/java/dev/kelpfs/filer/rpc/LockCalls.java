@@ -83,17 +83,16 @@ final class LockCalls {
     }
 
     private static void requireComplete(Lock lock) throws StatusException {
-        require(!lock.getName().isEmpty(), "name of a lock");
-        require(!lock.getRenewToken().isEmpty(), "renew_token of the lock " + lock.getName());
+        require(!lock.getName().isEmpty(), "lock name");
+        require(!lock.getRenewToken().isEmpty(), "renew_token of lock " + lock.getName());
         if (lock.getGeneration() < 0 || lock.getGeneration() > MAX_GENERATION) {
-            throw Status.INVALID_ARGUMENT.withDescription("the lock " + lock.getName() + " has the generation " + lock.getGeneration()
-                    + "; expected 0 to " + MAX_GENERATION).asException();
+            throw Status.INVALID_ARGUMENT.withDescription("lock " + lock.getName() + " has generation " + lock.getGeneration() + "; expected 0 to " + MAX_GENERATION).asException();
         }
     }
 
     FindLockOwnerResponse owner(FindLockOwnerRequest request) throws StatusException, IOException {
         String owner = named.owner(request.getName())
-                .orElseThrow(() -> Status.NOT_FOUND.withDescription("nobody has the lock " + request.getName()).asException());
+                .orElseThrow(() -> Status.NOT_FOUND.withDescription("lock " + request.getName() + " is not held").asException());
         return FindLockOwnerResponse.newBuilder().setOwner(owner).build();
     }
 
@@ -120,7 +119,7 @@ final class LockCalls {
                 if (request.getLocksCount() == 0) files.keepAlive(lock.getSid());
                 else files.restore(file, request.getLocks(0).getSid(), request.getLocksList());
             }
-            case UNRECOGNIZED -> throw Status.INVALID_ARGUMENT.withDescription("an operation on locks that is unknown here").asException();
+            case UNRECOGNIZED -> throw Status.INVALID_ARGUMENT.withDescription("unknown lock operation").asException();
         }
         return answer.build();
     }

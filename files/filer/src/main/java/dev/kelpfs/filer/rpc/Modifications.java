@@ -35,7 +35,7 @@ record Modifications(Namespace names, ManifestWriter folding, FileWriter files) 
     EntryOutcome modify(EntryModification request) throws StatusException, IOException {
         EntryPath path = EntryPath.parse(request.getPath());
         int bytes = request.getPiecesList().stream().mapToInt(piece -> piece.getContent().size()).sum();
-        require(bytes <= MAX_PIECE_BYTES, "pieces of at most " + MAX_PIECE_BYTES + " bytes in all");
+        require(bytes <= MAX_PIECE_BYTES, "content pieces (at most " + MAX_PIECE_BYTES + " bytes in total)");
         List<FileChunk> stored = new ArrayList<>();
         try {
             Entry changed = modify(path, request, stored);
@@ -57,7 +57,7 @@ record Modifications(Namespace names, ManifestWriter folding, FileWriter files) 
         if (changesData) {
             names.requireNoVersions(path);
             if (EntryContent.isRemoteOnly(seen)) {
-                throw new NamespaceException(Reason.INVALID, path + " has its content at a remote storage; fetch it first (remote.cache)");
+                throw new NamespaceException(Reason.INVALID, "content of " + path + " is in remote storage; fetch it first (remote.cache)");
             }
             // Checked before anything is stored, and again when it is added.
             ModifiedEntry.of(seen.toBuilder().clearContent().build(), request, List.of());
@@ -78,7 +78,7 @@ record Modifications(Namespace names, ManifestWriter folding, FileWriter files) 
             Entry file = current.orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path));
             if (!changesData) return ModifiedEntry.of(file, request, added);
             if (!file.getContent().equals(seen.getContent())) {
-                throw new NamespaceException(Reason.BUSY, path + " was replaced at the same time; try again");
+                throw new NamespaceException(Reason.BUSY, path + " was replaced concurrently; try again");
             }
             return ModifiedEntry.of(file.toBuilder().clearContent().addAllChunks(before).build(), request, added);
         }, request.getDurable() ? options.durably() : options));

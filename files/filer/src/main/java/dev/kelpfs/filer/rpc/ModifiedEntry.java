@@ -30,7 +30,7 @@ final class ModifiedEntry {
     static Entry of(Entry current, EntryModification request, List<FileChunk> added) throws NamespaceException {
         long inode = current.getAttributes().getInode();
         if (request.getInode() != 0 && inode != 0 && request.getInode() != inode) {
-            throw new NamespaceException(Reason.NOT_FOUND, request.getPath() + " is another file now");
+            throw new NamespaceException(Reason.NOT_FOUND, request.getPath() + " now refers to a different file");
         }
         Entry.Builder entry = current.toBuilder();
         if (changesData(request) || !added.isEmpty()) {
@@ -79,8 +79,7 @@ final class ModifiedEntry {
             if (chunk.getOffset() >= size) continue;
             boolean isCut = chunk.getOffset() + chunk.getSize() > size;
             if (isCut && chunk.getIsChunkManifest()) {
-                throw new NamespaceException(Reason.INVALID, path + " has more than 10,000 chunks; it can be cut to nothing, or at byte "
-                        + chunk.getOffset() + ", but not at byte " + size);
+                throw new NamespaceException(Reason.INVALID, path + " has more than 10,000 chunks; it can be truncated to 0 or " + chunk.getOffset() + " bytes, but not to " + size);
             }
             kept.add(isCut ? chunk.toBuilder().setSize(size - chunk.getOffset()).build() : chunk);
         }

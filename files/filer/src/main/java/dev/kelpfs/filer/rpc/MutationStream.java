@@ -94,7 +94,7 @@ final class MutationStream {
                         .setRequestId(request.getRequestId()).setRenameResponse(moved).build()));
                 answer.setRenameResponse(StreamRenameEntryResponse.getDefaultInstance());
             }
-            case REQUEST_NOT_SET -> answer.setError("the request asks for nothing that is known here").setErrno(INVALID);
+            case REQUEST_NOT_SET -> answer.setError("unknown or empty request").setErrno(INVALID);
         }
     }
 

@@ -59,7 +59,7 @@ final class QueuedRequests<Q> implements StreamObserver<Q> {
     Optional<Q> next(Duration maxSilence) throws TimeoutException, InterruptedIOException {
         try {
             Optional<Q> next = waiting.poll(maxSilence.toNanos(), TimeUnit.NANOSECONDS);
-            if (next == null) throw new TimeoutException("the client sent nothing for " + maxSilence.toSeconds() + " s");
+            if (next == null) throw new TimeoutException("no request from the client for " + maxSilence.toSeconds() + " s");
             return taken(next);
         } catch (InterruptedException stopping) {
             throw stopped();
@@ -73,6 +73,6 @@ final class QueuedRequests<Q> implements StreamObserver<Q> {
 
     private static InterruptedIOException stopped() {
         Thread.currentThread().interrupt();
-        return new InterruptedIOException("the filer stops");
+        return new InterruptedIOException("filer is shutting down");
     }
 }

@@ -43,13 +43,13 @@ final class ResponseStream<T> {
         synchronized (change) {
             long limit = MAX_PAUSE.toMillis();
             while (!responses.isReady()) {
-                if (responses.isCancelled()) throw new InterruptedIOException("the client has disconnected");
-                if (limit <= 0) throw new InterruptedIOException("the client took nothing for " + MAX_PAUSE.toMinutes() + " minutes");
+                if (responses.isCancelled()) throw new InterruptedIOException("client disconnected");
+                if (limit <= 0) throw new InterruptedIOException("client has not read any responses for " + MAX_PAUSE.toMinutes() + " minutes");
                 try {
                     change.wait(Math.min(limit, 1000));
                 } catch (InterruptedException stopping) {
                     Thread.currentThread().interrupt();
-                    throw new InterruptedIOException("the filer stops");
+                    throw new InterruptedIOException("filer is shutting down");
                 }
                 limit -= 1000;
             }

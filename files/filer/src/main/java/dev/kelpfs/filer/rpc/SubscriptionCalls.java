@@ -46,7 +46,7 @@ final class SubscriptionCalls {
                     .run(() -> place.isTaken() || out.isCancelled() || isStopping.getAsBoolean());
         }
         // Otherwise the subscriber would take this for the end of the events that it asked for.
-        if (isStopping.getAsBoolean()) throw Status.UNAVAILABLE.withDescription("this filer is stopping").asException();
+        if (isStopping.getAsBoolean()) throw Status.UNAVAILABLE.withDescription("filer is shutting down").asException();
     }
 
     ListMetadataSubscribersResponse subscribers(ListMetadataSubscribersRequest request) {

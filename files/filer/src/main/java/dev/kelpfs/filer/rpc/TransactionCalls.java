@@ -100,7 +100,7 @@ final class TransactionCalls {
                 Optional<Entry> current = changes.find(path);
                 if (current.isPresent()) recompute(path, current.get(), mutation.getRecompute(), changes, options);
             }
-            case UNRECOGNIZED -> throw new NamespaceException(Reason.INVALID, "a mutation of a type that is unknown here");
+            case UNRECOGNIZED -> throw new NamespaceException(Reason.INVALID, "unknown mutation type");
         }
     }
 

@@ -202,7 +202,7 @@ class FilesOverHttpTest {
     @Test
     void aSecondFilerWithNamesOfItsOwnNeedsAGroup() throws Exception {
         try (Server first = cluster.filer("first", config -> config.withGroup(""))) {
-            Await.until("a second one is refused beside " + first.address(), LIMIT, () -> {
+            Await.until("a second filer is rejected while " + first.address() + " is running", LIMIT, () -> {
                 try {
                     cluster.filer("second", config -> config.withGroup("")).close();
                     return false;
@@ -276,7 +276,7 @@ class FilesOverHttpTest {
                 + new String(content, 0, content.length - 1, ISO_8859_1));
 
         int[] offset = new int[1];
-        Await.until("what has come is kept", LIMIT, () -> {
+        Await.until("the received bytes are persisted", LIMIT, () -> {
             offset[0] = Integer.parseInt(send("HEAD", upload, "", "Tus-Resumable", "1.0.0").headers().get("upload-offset"));
             return offset[0] > 0;
         });
@@ -346,13 +346,13 @@ class FilesOverHttpTest {
             assertThat(form("/etc/", change).status()).as(change).isEqualTo(403);
         }
         assertThat(send("POST", "/.tus/etc/iam/x", "", "Tus-Resumable", "1.0.0", "Upload-Length", "1").status()).isEqualTo(403);
-        assertThat(send("DELETE", "/etc/hosts", "").status()).as("what lies beside them").isEqualTo(204);
+        assertThat(send("DELETE", "/etc/hosts", "").status()).as("a sibling of the protected directories").isEqualTo(204);
     }
 
     @Test
     void impossibleNamesAreRefusedWithAReason() throws IOException {
         assertThat(send("PUT", "/a%00b", "x").text()).contains("NUL");
-        assertThat(send("PUT", "/a%ff", "x").text()).contains("no UTF-8");
+        assertThat(send("PUT", "/a%ff", "x").text()).contains("not valid UTF-8");
         assertThat(send("PUT", "/%EF%BF%BD", "x").status()).isEqualTo(201);
         assertThat(send("PUT", "/", "x").status()).isEqualTo(400);
         assertThat(send("PUT", "/f?ttl=3q", "x").status()).isEqualTo(400);
@@ -368,11 +368,11 @@ class FilesOverHttpTest {
         assertThat(send("PUT", "/page/other", "y").status()).isEqualTo(201);
         assertThat(form("/page/", "do=rename&name=other&to=c/file").status()).isEqualTo(409);
         assertThat(form("/page/", "do=rename&name=other&to=other").status()).isEqualTo(303);
-        assertThat(form("/page/", "do=delete&name=c").text()).contains("with everything in it?");
+        assertThat(form("/page/", "do=delete&name=c").text()).contains("and all its contents?");
         assertThat(read("/page/c/file")).isEqualTo("x");
         assertThat(form("/page/", "do=delete&name=c&recursive=true").status()).isEqualTo(303);
         assertThat(send("GET", "/page/c", "").status()).isEqualTo(404);
-        assertThat(form("/page/", "do=rename&name=none&to=x").text()).contains("This was not done");
+        assertThat(form("/page/", "do=rename&name=none&to=x").text()).contains("Operation failed");
     }
 
     /** Any page could delete files through the browser of a visitor who reaches the filer. */
@@ -388,9 +388,9 @@ class FilesOverHttpTest {
                 String[] words = request.split(" ");
                 RawResponse answer = send(words[0], words[1], "do=delete&name=target", "Content-Type", FORM, foreign[0], foreign[1]);
                 assertThat(answer.status()).as("%s from %s", request, foreign[1]).isEqualTo(403);
-                assertThat(answer.text()).contains("another site");
+                assertThat(answer.text()).contains("cross-site request");
             }
-            assertThat(send("GET", "/target", "", foreign[0], foreign[1]).text()).as("reads are free").isEqualTo("x");
+            assertThat(send("GET", "/target", "", foreign[0], foreign[1]).text()).as("reads are allowed").isEqualTo("x");
         }
         assertThat(send("PUT", "/target", "y", "Sec-Fetch-Site", "same-origin").status()).isEqualTo(201);
     }
@@ -403,7 +403,7 @@ class FilesOverHttpTest {
     void whyAFileCannotBeStoredIsSaid() throws IOException {
         RawResponse answer = send("PUT", "/copied?replication=001", "x");
         assertThat(answer.status()).isEqualTo(507);
-        assertThat(answer.text()).contains("replication 001 needs 2 servers on one rack, 1 is known");
+        assertThat(answer.text()).contains("replication 001 needs 2 servers in one rack, 1 is known");
         assertThat(send("GET", "/copied", "").status()).isEqualTo(404);
     }
 
@@ -459,7 +459,7 @@ class FilesOverHttpTest {
     private static String line(Socket from) throws IOException {
         StringBuilder line = new StringBuilder();
         for (int next = from.getInputStream().read(); next != '\n'; next = from.getInputStream().read()) {
-            if (next < 0) throw new IOException("the connection ended after " + line);
+            if (next < 0) throw new IOException("connection closed after " + line);
             if (next != '\r') line.append((char) next);
         }
         return line.toString();

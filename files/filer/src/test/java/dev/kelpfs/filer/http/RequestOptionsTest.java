@@ -177,7 +177,7 @@ class RequestOptionsTest {
         assertThat(send("DELETE", "/?recursive=true", "").status()).isEqualTo(400);
         String file = "--m\r\nContent-Disposition: form-data; name=\"f\"; filename=\"%s\"\r\n\r\n%s\r\n";
         String twice = file.formatted("x/same", "A") + file.formatted("y/same", "B") + "--m--\r\n";
-        assertThat(send("POST", "/forms/", twice, "Content-Type", FORM).text()).contains("two files with the name same");
+        assertThat(send("POST", "/forms/", twice, "Content-Type", FORM).text()).contains("two files named same");
         assertThat(read("/forms/same")).isEqualTo("A");
         assertThat(send("PUT", "/plain.gz", "plain", "Content-Encoding", "gzip").status()).isEqualTo(400);
         assertThat(send("GET", "/plain.gz", "").status()).isEqualTo(404);
@@ -244,7 +244,7 @@ class RequestOptionsTest {
         assertThat(read("/buckets/README.txt")).isEqualTo("about");
         assertThat(send("POST", "/buckets/NOTES?mv.from=/buckets/README.txt", "").status()).isEqualTo(204);
         assertThat(read("/buckets/NOTES")).isEqualTo("about");
-        assertThat(send("PUT", "/buckets/NOTES/f", "x").status()).as("a file in it would make it a bucket").isEqualTo(400);
+        assertThat(send("PUT", "/buckets/NOTES/f", "x").status()).as("a file under it would turn it into a bucket").isEqualTo(400);
         assertThat(send("POST", "/plain/", "").status()).isEqualTo(201);
         assertThat(send("POST", "/buckets/plain?mv.from=/plain", "").status()).isEqualTo(400);
         try (Stream<Path> volumes = Files.list(directory.resolve("data"))) {
@@ -252,10 +252,10 @@ class RequestOptionsTest {
         }
         assertThat(send("PUT", "/buckets/photos/f", "x").status()).isEqualTo(201);
         assertThat(collectionFor("/buckets/photos/g")).isEqualTo("photos");
-        assertThat(collectionFor("/buckets/photos")).as("the directory of new files, as filer.copy names it").isEqualTo("photos");
-        assertThat(collectionFor("/buckets/letters/")).as("a bucket that is not there yet").isEqualTo("letters");
+        assertThat(collectionFor("/buckets/photos")).as("the target directory, as filer.copy sends it").isEqualTo("photos");
+        assertThat(collectionFor("/buckets/letters/")).as("a bucket that does not exist yet").isEqualTo("letters");
         assertThat(collectionFor("/buckets/README.txt")).isEmpty();
-        assertThat(collectionFor("seaweedfs://localhost:8888/buckets/photos/h")).as("as SeaweedFS's client for Hadoop sends it")
+        assertThat(collectionFor("seaweedfs://localhost:8888/buckets/photos/h")).as("as sent by the SeaweedFS Hadoop client")
                 .isEqualTo("photos");
     }
 
@@ -273,7 +273,7 @@ class RequestOptionsTest {
     void aBucketWithAWrongNameCostsNothing() throws IOException {
         assertThat(send("PUT", "/source", "x").status()).isEqualTo(201);
         String form = "--m\r\nContent-Disposition: form-data; name=\"f\"; filename=\"f\"\r\n\r\nA\r\n--m--\r\n";
-        assertThat(send("PUT", "/buckets/Fresh/f", "x").text()).contains("Fresh", "lower-case letters");
+        assertThat(send("PUT", "/buckets/Fresh/f", "x").text()).contains("Fresh", "lowercase letters");
         for (RawResponse refused : List.of(
                 send("PUT", "/buckets/Fresh/f", "x"), send("POST", "/buckets/Fresh/", form, "Content-Type", FORM),
                 send("POST", "/buckets/Fresh/f?cp.from=/source", ""),

@@ -83,7 +83,7 @@ class ReplicatedHistoryTest {
             stored.forEach((path, data) -> assertThat(files).as(what()).containsEntry(path, List.of(data)));
             assertThat(files.keySet().stream().filter(deleted::containsKey)).as("deleted files, " + what()).isEmpty();
             assertThat(volumes.stream().filter(deleted::containsValue)).as("data of deleted files, " + what()).isEmpty();
-            assertThat(volumes.stream().filter(orphans::containsKey)).as("data of broken uploads, " + what()).isEmpty();
+            assertThat(volumes.stream().filter(orphans::containsKey)).as("data of aborted uploads, " + what()).isEmpty();
             filers.forEach(SimulatedFiler::close);
         }
 
@@ -112,7 +112,7 @@ class ReplicatedHistoryTest {
                 case 11, 12, 13 -> storeAlone(filer);
                 case 14 -> deleteAlone(filer);
                 case 15 -> {
-                    tell(filer, "breaks off an upload");
+                    tell(filer, "aborts an upload");
                     orphans.put(upload(filer), filer);
                 }
                 case 16 -> filer.finishMoves();

@@ -58,7 +58,7 @@ class SeveralFilersTest {
                 assertThat(read(two, "/before")).isEqualTo("copied first");
                 store(one, "/a/first", "one");
                 store(two, "/b/second", "two");
-                Await.until("both files are at both", LIMIT, () -> two.find("/a/first").isPresent() && one.find("/b/second").isPresent());
+                Await.until("both files are on both filers", LIMIT, () -> two.find("/a/first").isPresent() && one.find("/b/second").isPresent());
                 assertThat(read(two, "/a/first")).isEqualTo("one");
                 one.rename("/a", "/c");
                 Await.until("the directory is renamed", LIMIT, () -> two.find("/c/first").isPresent() && two.find("/a").isEmpty());
@@ -74,16 +74,16 @@ class SeveralFilersTest {
         Server leaves = member("leaves", "forgetting");
         try (FilerClient one = client(stays); FilerClient two = client(leaves)) {
             store(two, "/file", "known to both");
-            Await.until("they follow each other", LIMIT, () -> one.find("/file").isPresent());
+            Await.until("the file is replicated", LIMIT, () -> one.find("/file").isPresent());
         }
         leaves.close();
         try (RpcChannels channels = new RpcChannels(cluster.rpc())) {
             ForgetFilerRequest gone = ForgetFilerRequest.newBuilder().setFiler(leaves.address().http()).build();
             FilerReplicationGrpc.FilerReplicationBlockingStub filer = FilerReplicationGrpc.newBlockingStub(channels.to(stays.address()));
-            Await.until("it is forgotten", LIMIT, () -> isForgotten(filer, gone));
+            Await.until("the filer is evicted", LIMIT, () -> isForgotten(filer, gone));
         }
         assertThatThrownBy(() -> member("leaves", "forgetting"))
-                .isInstanceOf(IOException.class).hasMessageContaining("Move its store away");
+                .isInstanceOf(IOException.class).hasMessageContaining("Move its store aside");
         try (FilerClient anew = client(member("anew", "forgetting"))) {
             assertThat(read(anew, "/file")).isEqualTo("known to both");
         }
@@ -108,16 +108,16 @@ class SeveralFilersTest {
             for (int i = 0; i < MANY; i++) store(filer, "/before/" + i, "there at the start");
             try (StoreMigration backup = copyOf(server, second, channels)) {
                 backup.copy().follow();
-                Await.until("all names are copied", LIMIT, () -> backup.copy().status().getBehindMillis() >= 0);
+                Await.until("the initial copy is complete", LIMIT, () -> backup.copy().status().getBehindMillis() >= 0);
                 store(filer, "/d/later", "changed since");
                 filer.rename("/before", "/d/after");
-                Await.until("the changes have followed", LIMIT, () -> backup.copy().compare().different().isEmpty());
+                Await.until("the changes are replicated", LIMIT, () -> backup.copy().compare().different().isEmpty());
             }
-            store(filer, "/d/away", "changed while nobody followed");
+            store(filer, "/d/away", "changed while the backup was stopped");
             try (StoreMigration backup = copyOf(server, second, channels)) {
                 backup.copy().follow();
-                Await.until("the last change has followed", LIMIT, () -> backup.copy().compare().different().isEmpty());
-                assertThat(backup.copy().applied()).as("changes of the second run, which does not copy everything again").isLessThan(MANY);
+                Await.until("the last change is replicated", LIMIT, () -> backup.copy().compare().different().isEmpty());
+                assertThat(backup.copy().applied()).as("changes applied by the second run, which must be incremental").isLessThan(MANY);
             }
         }
     }
@@ -140,12 +140,12 @@ class SeveralFilersTest {
                 store(old, "/d1/during", "changed while it compares");
                 NameCopy.Comparison found = migration.copy().compare();
                 assertThat(found.different()).isEmpty();
-                assertThat(found.directories()).as("the root and three").isEqualTo(4);
+                assertThat(found.directories()).as("the root and three subdirectories").isEqualTo(4);
             }
             store(old, "/d1/after", "changed before the new filer starts");
             try (FilerClient next = client(member("new", "moving"))) {
                 assertThat(read(next, "/d2/29")).isEqualTo("file 29");
-                Await.until("the last change is there", LIMIT, () -> next.find("/d1/after").isPresent());
+                Await.until("the last change is replicated", LIMIT, () -> next.find("/d1/after").isPresent());
             }
         }
     }

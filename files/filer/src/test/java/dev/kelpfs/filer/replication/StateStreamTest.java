@@ -66,9 +66,9 @@ class StateStreamTest {
         store.meanwhile = () -> create("/file" + sent.size());
         follow(() -> sent.size() >= MESSAGES);
         assertThat(sent).noneMatch(PathStates::getComplete);
-        assertThat(sent.getFirst().getCaughtUp()).as("while everything is copied").isFalse();
+        assertThat(sent.getFirst().getCaughtUp()).as("during the initial copy").isFalse();
         assertThat(sent.getLast().getCaughtUp()).isTrue();
-        assertThat(sent).as("or data would never be deleted").filteredOn(PathStates::getPassedMark).hasSizeGreaterThan(1);
+        assertThat(sent).as("otherwise data would never be deleted").filteredOn(PathStates::getPassedMark).hasSizeGreaterThan(1);
     }
 
     /** Who copies the names gives up when nothing comes for long, and a month of events takes long. */

@@ -53,6 +53,6 @@ class ModifiedEntryTest {
     @Test
     void anotherFileInItsPlaceStays() {
         assertThatThrownBy(() -> ModifiedEntry.of(FILE, EntryModification.newBuilder().setInode(8).build(), List.of()))
-                .isInstanceOf(NamespaceException.class).hasMessageContaining("is another file now");
+                .isInstanceOf(NamespaceException.class).hasMessageContaining("now refers to a different file");
     }
 }

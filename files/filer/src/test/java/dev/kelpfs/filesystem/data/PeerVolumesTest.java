@@ -46,12 +46,12 @@ class PeerVolumesTest {
             for (StoredForm chunk : new StoredForm[] {
                 new StoredForm(content, false, false), new StoredForm(packed.toByteArray(), true, true)}) {
                 Assignment id = client.assign(Placement.DEFAULT, 1);
-                assertThat(volumes.open(id.id(), 0, 10)).as("nothing is there").isEmpty();
+                assertThat(volumes.open(id.id(), 0, 10)).as("nothing is stored yet").isEmpty();
                 assertThat(volumes.store(id, chunk)).isTrue();
                 assertThat(volumes.open(id.id(), 0, content.length).orElseThrow().readAllBytes()).isEqualTo(content);
                 assertThat(volumes.open(id.id(), 99_000, 5000).orElseThrow().readAllBytes())
                         .isEqualTo(Arrays.copyOfRange(content, 99_000, 100_000));
-                assertThat(volumes.open(id.id(), 0, 10 << 20)).as("left to the client library").isEmpty();
+                assertThat(volumes.open(id.id(), 0, 10 << 20)).as("large reads are left to the client library").isEmpty();
             }
 
             Server filer = cluster.filerAlone("alone", UnaryOperator.identity());
@@ -77,9 +77,9 @@ class PeerVolumesTest {
                 RawHttpClient.RawResponse answer = RawHttpClient.send(address, "GET", target, Map.of(), new byte[0]);
                 assertThat(answer.status()).as(answer.text()).isEqualTo(503);
                 assertThat(answer.headers()).containsKey("retry-after");
-                assertThat(answer.text()).contains("cannot be reached now").doesNotContain("127.0.0.1");
+                assertThat(answer.text()).contains("currently unreachable").doesNotContain("127.0.0.1");
             }
-            Await.until("the filer says that it can serve nothing", Await.LONGEST,
+            Await.until("the filer reports that it is not ready", Await.LONGEST,
                     () -> RawHttpClient.send(address, "GET", "/readyz", Map.of(), new byte[0]).status() == 503);
             assertThat(RawHttpClient.send(address, "GET", "/healthz", Map.of(), new byte[0]).status()).isEqualTo(200);
         }

@@ -70,14 +70,14 @@ public record ClusterData(KelpClient masters, String group, int store, String us
 
     private Set<String> filers(String ofGroup) throws IOException {
         ListClusterNodesRequest request = ListClusterNodesRequest.newBuilder().setClientType("filer").setFilerGroup(ofGroup).build();
-        return masters.ask("list of filers", master -> master.listClusterNodes(request)).getClusterNodesList().stream()
+        return masters.ask("filer listing", master -> master.listClusterNodes(request)).getClusterNodesList().stream()
                 .map(ClusterNode::getAddress).collect(Collectors.toSet());
     }
 
     @Override
     public long files(String collection) throws IOException {
         CollectionListRequest all = CollectionListRequest.newBuilder().setIncludeNormalVolumes(true).setIncludeEcVolumes(true).build();
-        boolean isKnown = masters.ask("list of collections", master -> master.collectionList(all)).getCollectionsList().stream()
+        boolean isKnown = masters.ask("collection listing", master -> master.collectionList(all)).getCollectionsList().stream()
                 .anyMatch(known -> known.getName().equals(collection));
         return isKnown ? count(collection) : 0;
     }
@@ -97,7 +97,7 @@ public record ClusterData(KelpClient masters, String group, int store, String us
     }
 
     private List<DiskInfo> disks() throws IOException {
-        return masters.ask("list of volumes", master -> master.volumeList(VolumeListRequest.getDefaultInstance())).getTopologyInfo()
+        return masters.ask("volume listing", master -> master.volumeList(VolumeListRequest.getDefaultInstance())).getTopologyInfo()
                 .getDataCenterInfosList().stream().map(DataCenterInfo::getRackInfosList).flatMap(List::stream)
                 .map(RackInfo::getDataNodeInfosList).flatMap(List::stream)
                 .map(DataNodeInfo::getDiskInfosMap).flatMap(disks -> disks.values().stream()).toList();
@@ -123,7 +123,7 @@ public record ClusterData(KelpClient masters, String group, int store, String us
     }
 
     private FileChunk copy(FileChunk chunk, Placement place) throws IOException {
-        FileId old = ChunkIds.of(chunk).orElseThrow(() -> new IOException("\"" + chunk.getFileId() + "\" is no file id"));
+        FileId old = ChunkIds.of(chunk).orElseThrow(() -> new IOException("\"" + chunk.getFileId() + "\" is not a valid file id"));
         byte[] content;
         try (InputStream in = chunks.open(old, 0, Integer.MAX_VALUE)) {
             content = in.readAllBytes();

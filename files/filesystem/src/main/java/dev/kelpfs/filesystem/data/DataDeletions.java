@@ -174,7 +174,7 @@ public final class DataDeletions implements AutoCloseable {
         for (DataDeletion deletion : deletions) {
             String name = deletion.getCollection();
             boolean isUsed = !name.isEmpty() && store.find(buckets.child(name)).filter(EntryMode::isDirectory).isPresent();
-            if (isUsed) LOG.warn("bucket {} was made again at another filer; the data of the deleted one stays in its volumes", name);
+            if (isUsed) LOG.warn("bucket {} was recreated on another filer; the deleted bucket's data remains in its volumes", name);
             safe.add(isUsed ? deletion.toBuilder().clearCollection().build() : deletion);
         }
         return safe;
@@ -184,7 +184,7 @@ public final class DataDeletions implements AutoCloseable {
         if (hasLeftovers) return;
         hasLeftovers = true;
         againNanos = ticker.nanos() + pause.toNanos();
-        LOG.warn("some unused data could not be deleted; retrying in {} s: {}", pause.toSeconds(), reason);
+        LOG.warn("failed to delete some unused data; retrying in {} s: {}", pause.toSeconds(), reason);
         Duration longer = pause.plus(pause);
         pause = longer.compareTo(MAX_PAUSE) < 0 ? longer : MAX_PAUSE;
     }
@@ -223,7 +223,7 @@ public final class DataDeletions implements AutoCloseable {
         try {
             return DataDeletion.parseFrom(record.bytes());
         } catch (InvalidProtocolBufferException damaged) {
-            LOG.error("record {} of the deletion journal is damaged and is dropped; its data is not deleted", record.number(), damaged);
+            LOG.error("dropping corrupt record {} from the deletion journal; its data will not be deleted", record.number(), damaged);
             return DataDeletion.getDefaultInstance();
         }
     }

@@ -88,7 +88,7 @@ final class DataServers {
     private void deleteCollection(String name) throws IOException {
         CollectionDeleteRequest request = CollectionDeleteRequest.newBuilder().setName(name).build();
         client.ask("deletion of collection " + name, master -> master.collectionDelete(request));
-        LOG.info("deleted collection {} with its bucket", name);
+        LOG.info("deleted collection {} along with its bucket", name);
     }
 
     /** Deletes these files of all plans without errors, in batches. */

@@ -135,7 +135,7 @@ public final class FileIdLeases implements AutoCloseable {
         try {
             log.endUnused(unused);
         } catch (IOException failed) {
-            LOG.warn("{} reserved file ids could not be released; they are after the next start: {}", unused.size(), failed.getMessage());
+            LOG.warn("failed to release {} reserved file ids; they will be released after the next restart: {}", unused.size(), failed.getMessage());
         }
     }
 

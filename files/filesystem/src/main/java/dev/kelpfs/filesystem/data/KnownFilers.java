@@ -91,7 +91,7 @@ public final class KnownFilers {
     public synchronized void add(int signature, String address) throws IOException {
         KnownFiler before = known.get(signature);
         if (before != null && before.getForgotten()) {
-            throw new PeerRejectedException("it was away for too long, or somebody said that it does not come back");
+            throw new PeerRejectedException("it was offline too long or was evicted by an operator");
         }
         if (before == null && !isInGroup) return;
         log.share();
@@ -140,8 +140,7 @@ public final class KnownFilers {
             long applied = confirmed.getOrDefault(each.getSignature(), 0L);
             boolean isTooOld = Math.max(applied, each.getAppliedNs()) < log.droppedUntilNanos();
             if (isTooOld && ticker.since(openedNanos).compareTo(RETURNING) >= 0) {
-                LOG.warn("filer {} (store {}) was away for longer than changes are kept; nothing waits for it any more, and it is not let"
-                        + " in with its old names", each.getAddress(), Integer.toHexString(each.getSignature()));
+                LOG.warn("filer {} (store {}) was offline longer than the change log retention;" + " it was evicted and cannot rejoin with stale metadata", each.getAddress(), Integer.toHexString(each.getSignature()));
                 forget(each.getSignature());
             } else {
                 position = Math.min(position, applied);

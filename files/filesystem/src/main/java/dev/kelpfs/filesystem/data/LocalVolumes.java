@@ -83,7 +83,7 @@ public final class LocalVolumes {
             if (counting.isUsed()) throw failed;
         }
         if (counting.bytes() != 0 && counting.bytes() != length) {
-            throw new IOException("chunk " + id + " has " + counting.bytes() + " bytes from " + offset + " on, expected " + length);
+            throw new IOException("chunk " + id + " has " + counting.bytes() + " bytes from offset " + offset + ", expected " + length);
         }
         return counting.bytes();
     }
@@ -96,7 +96,7 @@ public final class LocalVolumes {
             content = files.open(id, length);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the read of " + id + " was interrupted");
+            throw new InterruptedIOException("interrupted while reading " + id);
         }
         try {
             return content.isPresent() ? Optional.of(new Part(id, content.get(), offset, length)) : Optional.empty();
@@ -179,9 +179,9 @@ public final class LocalVolumes {
             return true;
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the upload of " + id.id() + " was interrupted");
+            throw new InterruptedIOException("interrupted while uploading " + id.id());
         } catch (IOException refused) {
-            LOG.debug("{} is stored elsewhere: {}", id.id(), refused.getMessage());
+            LOG.debug("local write of {} failed, falling back to the cluster: {}", id.id(), refused.getMessage());
             return false;
         }
     }

@@ -51,7 +51,7 @@ public final class ManifestWriter {
                     new WritePlan.Format(defaults.chunkBytes(), defaults.mime(), encrypts, defaults.synced()));
             if (folded.size() < entry.getChunksCount()) replace(path, entry, folded);
         } catch (IOException | NamespaceException failed) {
-            LOG.warn("the entry of {} keeps its {} chunks without manifests: {}", path, entry.getChunksCount(), failed.getMessage());
+            LOG.warn("failed to create manifests for {}, which keeps its {} chunks: {}", path, entry.getChunksCount(), failed.getMessage());
         }
     }
 

@@ -12,5 +12,5 @@ public final class PeerRejectedException extends IOException {
     }
 
     private static final String REMEDY =
-            ", so it may have files that were deleted meanwhile. Move its store away and start it again: it then copies all names";
+            ", so its metadata may still contain deleted files. Move its store aside and restart it to" + " resync all metadata";
 }

@@ -88,9 +88,9 @@ public final class PeerVolumes {
             };
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the upload of " + id.id() + " was interrupted");
+            throw new InterruptedIOException("interrupted while uploading " + id.id());
         } catch (ExecutionException impossible) {
-            throw new IllegalStateException("the outcome of a request is never an exception", impossible);
+            throw new IllegalStateException("request outcome unexpectedly completed with an exception", impossible);
         }
     }
 
@@ -120,7 +120,7 @@ public final class PeerVolumes {
             return Optional.empty();
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the read of " + id + " was interrupted");
+            throw new InterruptedIOException("interrupted while reading " + id);
         }
     }
 

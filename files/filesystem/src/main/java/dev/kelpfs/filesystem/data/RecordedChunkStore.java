@@ -48,7 +48,7 @@ public final class RecordedChunkStore implements ChunkStore {
         String collection = placement.collection().text();
         if (!log.droppedCollections().awaitDeleted(collection)) {
             throw KelpException.unavailable(
-                    "the data of the deleted bucket " + collection + " is still being deleted; try again later");
+                    "data of deleted bucket " + collection + " is still being removed; try again later");
         }
         Assignment reserved = leases.next(placement, chunk.bytes().length);
         boolean isHere = local.isPresent() && local.get().isAt(reserved.servers());
@@ -80,7 +80,7 @@ public final class RecordedChunkStore implements ChunkStore {
         try {
             log.beginUploads(List.of(id));
         } catch (IOException failed) {
-            throw new KelpException("the upload could not be recorded: " + failed.getMessage(), failed);
+            throw new KelpException("failed to record the upload: " + failed.getMessage(), failed);
         }
     }
 
@@ -101,7 +101,7 @@ public final class RecordedChunkStore implements ChunkStore {
         try {
             log.commit(change);
         } catch (IOException failed) {
-            LOG.warn("{} unused chunks are deleted after the next start: {}", ids.size(), failed.getMessage());
+            LOG.warn("{} unused chunks will be deleted after the next restart: {}", ids.size(), failed.getMessage());
         }
     }
 }

@@ -63,7 +63,7 @@ final class BlockReader {
         try (InputStream in = files.open(chunks, start, length)) {
             byte[] block = in.readNBytes(length);
             if (block.length == length) return block;
-            throw new IOException("the file has " + size + " bytes, but its data ends after " + (start + block.length));
+            throw new IOException("file size is " + size + " bytes, but its data ends after " + (start + block.length));
         }
     }
 
@@ -73,10 +73,10 @@ final class BlockReader {
         } catch (ExecutionException failed) {
             blocks.remove(index);
             Throwable cause = Objects.requireNonNull(failed.getCause());
-            throw new IOException("the file cannot be read: " + cause.getMessage(), cause);
+            throw new IOException("failed to read the file: " + cause.getMessage(), cause);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while the file was read");
+            throw new InterruptedIOException("interrupted while reading the file");
         }
     }
 }

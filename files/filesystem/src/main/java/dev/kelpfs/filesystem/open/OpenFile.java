@@ -297,7 +297,7 @@ public final class OpenFile {
      * @throws IllegalStateException if the file has old content, which belongs to its own entry
      */
     public synchronized void commitAs(EntryPath other) throws IOException {
-        if (!isWhollyNew()) throw new IllegalStateException("parts of the content belong to " + path);
+        if (!isWhollyNew()) throw new IllegalStateException("part of the content belongs to " + path);
         collect();
         // The other file must not become a further name of this one.
         Entry.Builder another = base.toBuilder().clearHardLinkId().clearHardLinkCounter();

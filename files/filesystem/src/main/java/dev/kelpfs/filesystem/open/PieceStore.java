@@ -92,12 +92,12 @@ final class PieceStore {
         } catch (ExecutionException failed) {
             storing.remove();
             Throwable cause = Objects.requireNonNull(failed.getCause());
-            failure = new IOException("a part of the file cannot be stored: " + cause.getMessage(), cause);
+            failure = new IOException("failed to store part of the file: " + cause.getMessage(), cause);
             throw failure;
         } catch (InterruptedException interrupted) {
             // The piece is still on its way. Whoever closes the file waits for it.
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while a part of the file was stored");
+            throw new InterruptedIOException("interrupted while storing part of the file");
         }
     }
 

@@ -56,7 +56,7 @@ final class MountedStorages implements AutoCloseable {
             mounts = new RemoteMounts(mapping[0]);
             definitions = Map.copyOf(found);
         } catch (IOException unreadable) {
-            LOG.error("the old remote storages stay in use: {}", unreadable.getMessage());
+            LOG.error("keeping the previous remote storage configuration: {}", unreadable.getMessage());
         }
     }
 
@@ -68,7 +68,7 @@ final class MountedStorages implements AutoCloseable {
         try {
             return parser.parse(file.getContent());
         } catch (InvalidProtocolBufferException damaged) {
-            throw new IOException(RemoteMounts.DIRECTORY + "/" + file.getName() + " is not understood: " + damaged.getMessage(), damaged);
+            throw new IOException("cannot parse " + RemoteMounts.DIRECTORY + "/" + file.getName() + ": " + damaged.getMessage(), damaged);
         }
     }
 
@@ -80,7 +80,7 @@ final class MountedStorages implements AutoCloseable {
     synchronized RemoteStorage storage(String name) throws IOException {
         RemoteConf definition = definitions.get(name);
         if (definition == null) {
-            throw new ConflictingStateException("the remote storage " + name + " is not configured any more; see remote.configure");
+            throw new ConflictingStateException("remote storage " + name + " is no longer configured; see remote.configure");
         }
         RemoteStorage known = open.get(definition);
         if (known != null) return known;
@@ -89,10 +89,10 @@ final class MountedStorages implements AutoCloseable {
             open.put(definition, storage);
             return storage;
         } catch (IOException refused) {
-            LOG.warn("files of the remote storage {} cannot be read: {}", name, refused.getMessage());
+            LOG.warn("cannot read files from remote storage {}: {}", name, refused.getMessage());
             // Readers may be strangers, who learn no addresses.
             throw new ConflictingStateException(
-                    "the configuration of the remote storage " + name + " cannot be used; the log of the filer says why");
+                    "the configuration of remote storage " + name + " is unusable; see the filer log for details");
         }
     }
 

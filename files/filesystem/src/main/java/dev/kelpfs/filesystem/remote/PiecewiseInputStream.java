@@ -39,7 +39,7 @@ final class PiecewiseInputStream extends InputStream {
             piece.close();
             piece = pieces.open(position, end - position);
             got = piece.read(target, from, most);
-            if (got < 0) throw new EOFException("the file has ended " + (end - position) + " bytes too early");
+            if (got < 0) throw new EOFException("file is truncated: " + (end - position) + " bytes missing");
         }
         position += got;
         return got;

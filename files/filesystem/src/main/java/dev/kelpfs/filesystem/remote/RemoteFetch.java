@@ -109,7 +109,7 @@ final class RemoteFetch {
             acquire(slots, PARALLEL);
             finish();
         } catch (InterruptedException closing) {
-            fail(new InterruptedIOException("the filer stops"));
+            fail(new InterruptedIOException("filer is shutting down"));
             Thread.currentThread().interrupt();
         } catch (NamespaceException | IOException | RuntimeException notKept) {
             fail(notKept);
@@ -121,8 +121,7 @@ final class RemoteFetch {
         while (!slots.tryAcquire(count, patience.toNanos(), TimeUnit.NANOSECONDS)) {
             long now = received.get();
             if (now - before < LEAST_BYTES) {
-                throw KelpException.unavailable(path + ": " + location.storage() + " has sent " + (now - before) + " bytes within "
-                        + patience.toSeconds() + " seconds, so that fetching it was given up");
+                throw KelpException.unavailable(path + ": fetch aborted because " + location.storage() + " sent only " + (now - before) + " bytes in " + patience.toSeconds() + " seconds");
             }
             before = now;
         }
@@ -133,7 +132,7 @@ final class RemoteFetch {
         // Readers of pieces that were not fetched read from the remote storage directly.
         pieces.forEach(piece -> piece.completeExceptionally(reason));
         storing.writer().discard(chunks(pieces.stream().filter(piece -> !piece.isCompletedExceptionally())));
-        LOG.warn("{} was not fetched from {}: {}", path, location.storage(), reason.getMessage());
+        LOG.warn("failed to fetch {} from {}: {}", path, location.storage(), reason.getMessage());
     }
 
     private static List<FileChunk> chunks(Stream<CompletableFuture<List<FileChunk>>> stored) {
@@ -149,7 +148,7 @@ final class RemoteFetch {
                 WrittenContent written = storing.writer().store(path, in, terms);
                 if (written.bytes() == length) return written.chunks();
                 storing.writer().discard(written.chunks());
-                throw new IOException(location.storage() + " sent " + written.bytes() + " bytes of " + length + " from " + offset + " on");
+                throw new IOException(location.storage() + " sent " + written.bytes() + " of " + length + " bytes at offset " + offset);
             } catch (IOException failed) {
                 if (attempt == ATTEMPTS || result.isCompletedExceptionally()) throw failed;
             }
@@ -167,7 +166,7 @@ final class RemoteFetch {
 
             @Override
             public int read(byte[] to, int offset, int length) throws IOException {
-                if (result.isCompletedExceptionally()) throw new IOException("fetching " + path + " was given up");
+                if (result.isCompletedExceptionally()) throw new IOException("fetch of " + path + " was aborted");
                 int count = in.read(to, offset, length);
                 received.addAndGet(Math.max(0, count));
                 return count;
@@ -181,7 +180,7 @@ final class RemoteFetch {
         } catch (IOException failed) {
             if (!RemoteStorages.isOutage(failed)) throw explained(failed);
             KelpException later =
-                    KelpException.unavailable(path + " cannot be read from " + location.storage() + ": " + failed.getMessage());
+                    KelpException.unavailable("cannot read " + path + " from " + location.storage() + ": " + failed.getMessage());
             later.addSuppressed(failed);
             throw later;
         }
@@ -192,8 +191,7 @@ final class RemoteFetch {
         try {
             Optional<RemoteObject> now = storage.find(location.bucket(), location.key());
             if (now.filter(object -> object.etag().equals(file.getRemoteEntry().getRemoteETag())).isPresent()) return failed;
-            return new ConflictingStateException("the content of " + path + " was " + (now.isEmpty() ? "deleted" : "replaced")
-                    + " at its remote storage; remote.meta.sync in weed shell brings the names here up to date");
+            return new ConflictingStateException("content of " + path + " was " + (now.isEmpty() ? "deleted" : "replaced") + " in remote storage; run remote.meta.sync in weed shell to refresh the metadata");
         } catch (IOException unreachable) {
             return failed;
         }
@@ -201,7 +199,7 @@ final class RemoteFetch {
 
     private void finish() throws NamespaceException {
         if (result.isCompletedExceptionally()) {
-            fail(new IOException("a part of it could not be read", result.exceptionNow()));
+            fail(new IOException("failed to read part of the file", result.exceptionNow()));
             return;
         }
         List<FileChunk> chunks = chunks(pieces.stream());
@@ -209,13 +207,13 @@ final class RemoteFetch {
             result.complete(names.edit(path, current -> {
                 boolean isSame = current.isPresent() && RemoteFiles.isElsewhere(current.get())
                         && current.get().getRemoteEntry().getRemoteETag().equals(file.getRemoteEntry().getRemoteETag());
-                if (!isSame) throw new NamespaceException(Reason.PRECONDITION_FAILED, path + " was changed while it was being fetched");
+                if (!isSame) throw new NamespaceException(Reason.PRECONDITION_FAILED, path + " was modified while it was being fetched");
                 return with(current.get(), chunks);
             }, WriteOptions.DEFAULT).entry());
         } catch (IOException unknown) {
             // The entry may have the chunks now, so they are not deleted.
             result.completeExceptionally(unknown);
-            LOG.warn("whether {} was fetched from {} is not known: {}", path, location.storage(), unknown.getMessage());
+            LOG.warn("outcome of fetching {} from {} is unknown: {}", path, location.storage(), unknown.getMessage());
         }
     }
 
@@ -241,7 +239,7 @@ final class RemoteFetch {
             if (failed.getCause() instanceof KelpException later && later.reason() == KelpException.Reason.UNAVAILABLE) throw later;
             Throwable cause = Objects.requireNonNull(failed.getCause());
             throw new IOException(
-                    path + " could not be fetched from its remote storage: " + cause.getMessage(), cause);
+                    "failed to fetch " + path + " from remote storage: " + cause.getMessage(), cause);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for " + path);

@@ -76,10 +76,9 @@ public final class RemoteFiles implements AutoCloseable {
 
     private RemoteFetch fetch(EntryPath path, Entry file) throws IOException {
         Location location = storages.mounts().locate(path.toString(), file)
-                .orElseThrow(() -> new IOException(path + " is at a remote storage, and no mount says where; see remote.mount"));
+                .orElseThrow(() -> new IOException(path + " is in remote storage, but no mount covers it; see remote.mount"));
         if (file.getRemoteEntry().getRemoteSize() > MOST_BYTES) {
-            throw new IOException(path + " has " + file.getRemoteEntry().getRemoteSize() + " bytes, as its remote storage says; at most "
-                    + MOST_BYTES + " can be fetched");
+            throw new IOException(path + " is " + file.getRemoteEntry().getRemoteSize() + " bytes in remote storage; the fetch limit is " + MOST_BYTES);
         }
         RemoteStorage storage = storages.storage(location.storage());
         String key = path + "\n" + file.getRemoteEntry().getRemoteETag();

@@ -27,8 +27,8 @@ class KnownFilersTest {
         MemoryStore store = new MemoryStore();
         ChangeLog log = ChangeLog.open(store, InstantSource.system(), new Random(1));
         KnownFilers others = KnownFilers.open(store, log, Ticker.system(), true);
-        log.refuseChanges("it was away");
-        for (int i = 0; i < 2; i++) assertThatThrownBy(() -> others.add(7, "")).hasMessageContaining("it was away");
+        log.refuseChanges("it was offline");
+        for (int i = 0; i < 2; i++) assertThatThrownBy(() -> others.add(7, "")).hasMessageContaining("it was offline");
         log.refuseChanges("");
         others.add(7, "");
         assertThat(others.list()).hasSize(1);
@@ -42,7 +42,7 @@ class KnownFilersTest {
         KnownFilers others = KnownFilers.open(store, log, ticker, isInGroup);
         log.recordVersions();
         others.add(7, "");
-        assertThat(log.isShared()).as("another filer may change the names").isEqualTo(isInGroup);
+        assertThat(log.isShared()).as("another filer may change the metadata").isEqualTo(isInGroup);
         return others.deletableNanos();
     }
 }

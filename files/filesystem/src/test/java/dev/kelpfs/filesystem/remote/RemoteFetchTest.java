@@ -118,8 +118,8 @@ class RemoteFetchTest {
             fetch(content.length, new FullStorage(content), memory, Duration.ofMinutes(1), (fetch, reader) -> {
                 Entry fetched = fetch.await();
                 assertThat(reader.open(fetched.getChunksList(), 0, content.length).readAllBytes()).isEqualTo(content);
-                assertThat(fetch.open(0, content.length).readAllBytes()).as("who has begun to read").isEqualTo(content);
-                assertThat(fetched.getChunksCount()).as("the two pieces were cut").isGreaterThan(2);
+                assertThat(fetch.open(0, content.length).readAllBytes()).as("a reader of the in-progress fetch").isEqualTo(content);
+                assertThat(fetched.getChunksCount()).as("the two pieces were split").isGreaterThan(2);
             });
         } finally {
             over.countDown();

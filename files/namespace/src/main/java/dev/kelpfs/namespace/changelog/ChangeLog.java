@@ -229,7 +229,7 @@ public final class ChangeLog {
     }
 
     private void requireChangeable() throws IOException {
-        if (!refusal.isEmpty()) throw new IOException("nothing can be changed here: " + refusal);
+        if (!refusal.isEmpty()) throw new IOException("this filer is rejecting writes: " + refusal);
     }
 
     /**
@@ -260,7 +260,7 @@ public final class ChangeLog {
         List<FileChunk> chunks = new ArrayList<>();
         store.read(Journal.UPLOADS, 0, record -> record.number() <= openedNanos() && chunks.addAll(OpenUploads.chunks(record)));
         if (!chunks.isEmpty()) {
-            LOG.info("{} chunks were stored before the last stop, but their entries were not; their data is deleted", chunks.size());
+            LOG.info("deleting {} orphaned chunks that were stored without an entry before the last shutdown", chunks.size());
         }
         StoreTransaction change = begin();
         change.deleteData(chunks);
@@ -352,7 +352,7 @@ public final class ChangeLog {
             try {
                 return reader.read(SubscribeMetadataResponse.parseFrom(record.bytes()));
             } catch (IOException failed) {
-                damaged[0] = new IOException("event " + record.number() + " of the change log is damaged", failed);
+                damaged[0] = new IOException("change log event " + record.number() + " is corrupt", failed);
                 return false;
             }
         });

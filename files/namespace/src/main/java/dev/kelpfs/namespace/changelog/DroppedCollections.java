@@ -67,9 +67,9 @@ public final class DroppedCollections {
             return false;
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while waiting for the data of an older bucket " + name);
+            throw new InterruptedIOException("interrupted while waiting for the data of deleted bucket " + name + " to be removed");
         } catch (ExecutionException impossible) {
-            throw new IllegalStateException("a deletion that ends has no failure", impossible);
+            throw new IllegalStateException("deletion unexpectedly completed with an exception", impossible);
         }
     }
 }

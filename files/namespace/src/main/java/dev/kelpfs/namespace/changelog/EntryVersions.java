@@ -111,7 +111,7 @@ final class EntryVersions {
         try {
             return PREFIX.concat(ByteString.copyFrom(MessageDigest.getInstance("SHA-256").digest(named), 0, HASH_BYTES));
         } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("every Java platform has SHA-256", missing);
+            throw new IllegalStateException("SHA-256 is not available", missing);
         }
     }
 }

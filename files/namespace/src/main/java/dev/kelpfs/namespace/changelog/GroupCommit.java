@@ -171,7 +171,7 @@ final class GroupCommit {
         writing.lock();
         try {
             return moves.nanosOf(path).orElseThrow(
-                    () -> new IOException("the store has not said whether it renamed a directory that has, or had, " + path));
+                    () -> new IOException("the store has not confirmed the outcome of a directory rename affecting " + path));
         } finally {
             writing.unlock();
         }
@@ -220,7 +220,7 @@ final class GroupCommit {
             group.forEach(each -> each.failure = failed);
         } catch (RuntimeException | Error bug) {
             recent.forget(givenNanos);
-            IOException failure = new IOException("the change could not be made: " + bug, bug);
+            IOException failure = new IOException("failed to apply the change: " + bug, bug);
             group.forEach(each -> each.failure = failure);
         }
         group.forEach(Waiting::finish);

@@ -43,7 +43,7 @@ final class OpenUploads {
         try {
             return DataDeletion.parseFrom(record.bytes()).getChunksList();
         } catch (InvalidProtocolBufferException damaged) {
-            LOG.error("record {} of an upload is damaged; volume.fsck finds its data", record.number(), damaged);
+            LOG.error("upload record {} is corrupt; run volume.fsck to find its data", record.number(), damaged);
             return List.of();
         }
     }

@@ -51,7 +51,7 @@ public final class PathRules {
     /** What is read-only, and why if no rule says so; for messages. @param rule that of the path */
     public String whatIsReadOnly(PathConf rule) {
         return isKnown ? rule.getLocationPrefix()
-                : "everything, because the rules in " + FILE + " cannot be read; the log of the filer says why";
+                : "all paths, because the rules in " + FILE + " cannot be read; see the filer log for details";
     }
 
     /** The merged rule of a path. Its prefix is that of the longest matching rule. The file with the rules can always be replaced. */

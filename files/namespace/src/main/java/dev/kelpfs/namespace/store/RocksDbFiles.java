@@ -106,14 +106,13 @@ final class RocksDbFiles implements AutoCloseable {
             try {
                 NativeLibraryLoader.getInstance().loadLibrary(directory.toString());
             } catch (IOException | UnsatisfiedLinkError notThere) {
-                LOG.warn("the RocksDB library cannot be loaded from {}, so the temporary directory is used:"
-                        + " {}", directory, notThere.getMessage());
+                LOG.warn("cannot load the RocksDB library from {}; falling back to the temporary directory: {}", directory, notThere.getMessage());
             }
         }
         try {
             RocksDB.loadLibrary();
         } catch (RuntimeException missing) {
-            throw new IllegalStateException("no native code of RocksDB for this system is here; " + DriverLibraries.REMEDY, missing);
+            throw new IllegalStateException("no RocksDB native library is available for this platform; " + DriverLibraries.REMEDY, missing);
         }
     }
 
@@ -134,7 +133,7 @@ final class RocksDbFiles implements AutoCloseable {
             try {
                 handle.close();
             } catch (Exception impossible) {
-                throw new IllegalStateException("handles of RocksDB close without failure", impossible);
+                throw new IllegalStateException("unexpected failure closing a RocksDB handle", impossible);
             }
         }
     }

@@ -73,7 +73,7 @@ public final class RocksDbStore implements EntryStore {
         try {
             return new RocksDbStore(RocksDbFiles.open(directory));
         } catch (RocksDBException failed) {
-            throw new IOException("cannot open the filer's store in " + directory + ": " + failed.getMessage(), failed);
+            throw new IOException("cannot open the filer store in " + directory + ": " + failed.getMessage(), failed);
         }
     }
 
@@ -330,7 +330,7 @@ public final class RocksDbStore implements EntryStore {
     private <T> T using(Call<T> call) throws IOException {
         calls.increment();
         try {
-            if (closed) throw new IOException("the filer's store in " + files.directory + " is closed");
+            if (closed) throw new IOException("filer store in " + files.directory + " is closed");
             return call.run();
         } catch (RocksDBException failed) {
             throw failure(failed);
@@ -340,7 +340,7 @@ public final class RocksDbStore implements EntryStore {
     }
 
     private IOException failure(RocksDBException cause) {
-        return new IOException("the filer's store in " + files.directory + " failed: " + cause.getMessage(), cause);
+        return new IOException("filer store in " + files.directory + " failed: " + cause.getMessage(), cause);
     }
 
     private static byte[] number(long number) {

@@ -96,7 +96,7 @@ public final class Subscription {
             else if (isPageUnwanted && request.getSignature() != 0) ticker.sleep(BETWEEN_OWN);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the filer stops");
+            throw new InterruptedIOException("filer is shutting down");
         }
     }
 

@@ -29,7 +29,7 @@ class GroupCommitTest {
         public void apply(List<StoreChange> changes) throws IOException {
             for (StoreChange change : changes) {
                 if (!(change instanceof StoreChange.Put(EntryPath path, Entry _))) continue;
-                if (path.name().equals("refused")) throw new IOException("the name is refused");
+                if (path.name().equals("refused")) throw new IOException("name rejected");
                 if (!path.name().equals("first")) continue;
                 try {
                     othersWait.await();
@@ -50,11 +50,11 @@ class GroupCommitTest {
         for (String name : List.of("first", "one", "refused", "two")) {
             Thread writer = Thread.ofPlatform().start(() -> outcomes.put(name, create(log, name)));
             writers.add(writer);
-            Await.until(name + " waits", Await.LONGEST, () -> writer.getState() == Thread.State.WAITING);
+            Await.until(name + " is waiting", Await.LONGEST, () -> writer.getState() == Thread.State.WAITING);
         }
         store.othersWait.countDown();
         for (Thread writer : writers) writer.join();
-        assertThat(outcomes).isEqualTo(Map.of("first", "made", "one", "made", "refused", "the name is refused", "two", "made"));
+        assertThat(outcomes).isEqualTo(Map.of("first", "made", "one", "made", "refused", "name rejected", "two", "made"));
         List<String> told = new ArrayList<>();
         log.read(0, event -> told.add(event.getEventNotification().getNewEntry().getName()));
         assertThat(told).containsExactly("first", "one", "two");
@@ -114,7 +114,7 @@ class GroupCommitTest {
                 }
             });
         }
-        Await.until("all changes are made", Await.LONGEST, () -> made.get() == writers * changes);
+        Await.until("all changes are committed", Await.LONGEST, () -> made.get() == writers * changes);
         List<Long> times = new ArrayList<>();
         log.read(0, event -> times.add(event.getTsNs()));
         assertThat(times).hasSize(writers * changes).isSorted().doesNotHaveDuplicates();

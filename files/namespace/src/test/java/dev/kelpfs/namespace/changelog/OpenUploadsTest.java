@@ -37,7 +37,7 @@ class OpenUploadsTest {
         next.discardUploads(Long.MAX_VALUE);
         assertThat(deletions()).isEqualTo(List.of(id(2), id(3), id(4)));
         open().discardUploads(Long.MAX_VALUE);
-        assertThat(deletions()).as("deleted once").hasSize(3);
+        assertThat(deletions()).as("deleted only once").hasSize(3);
     }
 
     private ChangeLog open() throws IOException {

@@ -57,7 +57,7 @@ class LocksTest {
         assertThat(open().lock("other", Duration.ofSeconds(20), "you", "").getGeneration()).isEqualTo(8);
 
         locks.released(theirs);
-        assertThat(locks.owner("l")).as("renewed here since").contains("me");
+        assertThat(locks.owner("l")).as("renewed locally in the meantime").contains("me");
         locks.released(theirs.toBuilder().setSeq(9).build());
         assertThat(locks.owner("l")).isEmpty();
     }
@@ -79,7 +79,7 @@ class LocksTest {
 
         locks.unlock("f", range(2, WRITE, 0, -1));
         locks.lock("f", range(1, WRITE, 3, 4));
-        assertThat(locks.conflict("f", range(2, READ, 0, 0))).as("in one piece again").contains(range(1, WRITE, 0, 9));
+        assertThat(locks.conflict("f", range(2, READ, 0, 0))).as("the ranges are merged again").contains(range(1, WRITE, 0, 9));
         locks.release("f", range(1, WRITE, 0, 0));
         assertThat(locks.conflict("f", range(2, WRITE, 0, -1))).isEmpty();
     }

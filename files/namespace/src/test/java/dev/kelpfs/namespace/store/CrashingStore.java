@@ -39,7 +39,7 @@ public final class CrashingStore implements EntryStore {
     public synchronized void apply(List<StoreChange> changes) throws IOException {
         writes++;
         if (writes < lastWrite || writes == lastWrite && isMade) store.apply(changes);
-        if (writes >= lastWrite) throw new IOException("the process died at write " + lastWrite);
+        if (writes >= lastWrite) throw new IOException("simulated crash at write " + lastWrite);
     }
 
     @Override

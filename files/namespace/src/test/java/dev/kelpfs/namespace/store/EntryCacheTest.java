@@ -38,12 +38,12 @@ class EntryCacheTest {
 
         cache.beginWrite(List.of(ROW));
         stored = entry(1);
-        assertThat(find()).as("while it is written, the store decides").isEqualTo(entry(1));
+        assertThat(find()).as("reads go to the store during a write").isEqualTo(entry(1));
         assertThat(cache.findNow(ROW)).isNull();
         cache.endWrite(Map.of(ROW, entry(1)));
         assertThat(find()).isEqualTo(entry(1));
         assertThat(cache.findNow(ROW)).isEqualTo(entry(1));
-        assertThat(reads).as("what was written is known").isEqualTo(2);
+        assertThat(reads).as("the written entry is cached").isEqualTo(2);
 
         cache.beginWrite(List.of(ROW));
         stored = null;
@@ -64,8 +64,8 @@ class EntryCacheTest {
     @Test
     void aFailureIsNotRemembered() throws IOException {
         assertThatThrownBy(() -> cache.find(ROW, row -> {
-            throw new IOException("the disk is away");
-        })).hasMessage("the disk is away");
+            throw new IOException("disk unavailable");
+        })).hasMessage("disk unavailable");
         stored = entry(1);
         assertThat(find()).isEqualTo(stored);
     }

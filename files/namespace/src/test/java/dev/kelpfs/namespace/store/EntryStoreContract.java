@@ -132,7 +132,7 @@ public abstract class EntryStoreContract {
         assertThat(names("/d", NameRange.after("b"))).containsExactly("ba", "bb", "c", "é", "\uFF5E", "\uD83D\uDE00");
         assertThat(names("/d", new NameRange("b", true, "b"))).containsExactly("b", "ba", "bb");
         assertThat(names("/d", new NameRange("aa", true, "b"))).as("a start before the prefix").containsExactly("b", "ba", "bb");
-        assertThat(names("/d", new NameRange("c", false, "b"))).as("a start behind the prefix").isEmpty();
+        assertThat(names("/d", new NameRange("c", false, "b"))).as("a start after the prefix").isEmpty();
         assertThat(names("/none", NameRange.ALL)).isEmpty();
         assertThat(names("/", NameRange.ALL)).containsExactly("da");
     }
@@ -166,7 +166,7 @@ public abstract class EntryStoreContract {
         assertThat(store().find(path("/x/y/e/s/g"))).contains(entry("g", 2));
 
         put("/a/d/f", 4);
-        assertThat(store().find(path("/x/y/e/f"))).as("a new directory at the old place is another one").contains(entry("f", 1));
+        assertThat(store().find(path("/x/y/e/f"))).as("a new directory at the old path is independent").contains(entry("f", 1));
     }
 
     @Test

@@ -50,7 +50,7 @@ class RocksDbStoreTest extends EntryStoreContract {
             assertThat(second.lastNumber(Journal.EVENTS)).isEqualTo(3);
 
             second.apply(List.of(new StoreChange.Put(path("/a/f"), entry("f", 2))));
-            assertThat(second.find(path("/c/f"))).as("a new directory has an id of its own").isEmpty();
+            assertThat(second.find(path("/c/f"))).as("a new directory gets a new id").isEmpty();
         }
     }
 
@@ -63,7 +63,7 @@ class RocksDbStoreTest extends EntryStoreContract {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
                 "--enable-native-access=ALL-UNNAMED", "-Djava.io.tmpdir=" + Files.createDirectory(other.resolve("tmp")),
                 "-cp", System.getProperty("java.class.path"), program, store.toString()).inheritIO().start();
-        assertThat(process.waitFor()).as("ended by a kill").isNotZero();
+        assertThat(process.waitFor()).as("the process was killed").isNotZero();
         try (Stream<Path> left = Files.list(other.resolve("tmp"))) {
             assertThat(left.filter(file -> file.toString().contains("rocksdb"))).isEmpty();
         }

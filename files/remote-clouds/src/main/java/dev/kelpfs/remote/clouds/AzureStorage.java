@@ -120,12 +120,12 @@ final class AzureStorage implements RemoteStorage {
     }
 
     private static String name(String container, String key) {
-        return "blob " + key + " of container " + container;
+        return "blob " + key + " in container " + container;
     }
 
     @Override
     public List<String> buckets() throws IOException {
-        return call("list of containers", () -> client.listBlobContainers().stream().map(BlobContainerItem::getName).toList());
+        return call("container listing", () -> client.listBlobContainers().stream().map(BlobContainerItem::getName).toList());
     }
 
     @Override
@@ -135,15 +135,15 @@ final class AzureStorage implements RemoteStorage {
 
     @Override
     public boolean isEmpty(String bucket) throws IOException {
-        return call("list of container " + bucket, () -> container(bucket)
+        return call("listing of container " + bucket, () -> container(bucket)
                 .listBlobs(new ListBlobsOptions().setMaxResultsPerPage(1), null).stream().findFirst().isEmpty());
     }
 
     @Override
     public void list(String bucket, String prefix, ObjectVisitor visitor) throws IOException {
-        var pages = call("list of container " + bucket,
+        var pages = call("listing of container " + bucket,
                 () -> container(bucket).listBlobs(new ListBlobsOptions().setPrefix(prefix), null).iterator());
-        while (call("list of container " + bucket, pages::hasNext)) {
+        while (call("listing of container " + bucket, pages::hasNext)) {
             BlobItem item = pages.next();
             visitor.visit(new RemoteObject(item.getName(), item.getProperties().getContentLength(),
                     item.getProperties().getLastModified().toEpochSecond(), plain(item.getProperties().getETag())));
@@ -157,7 +157,7 @@ final class AzureStorage implements RemoteStorage {
     @Override
     public Optional<RemoteObject> find(String bucket, String key) throws IOException {
         try {
-            BlobProperties found = call("look-up of " + name(bucket, key), () -> blob(bucket, key).getProperties());
+            BlobProperties found = call("lookup of " + name(bucket, key), () -> blob(bucket, key).getProperties());
             return Optional.of(new RemoteObject(
                     key, found.getBlobSize(), found.getLastModified().toEpochSecond(), plain(found.getETag())));
         } catch (IOException failed) {
@@ -190,16 +190,16 @@ final class AzureStorage implements RemoteStorage {
             blocks.add(id);
         }
         BlobHttpHeaders headers = new BlobHttpHeaders().setContentType(mime.isEmpty() ? "application/octet-stream" : mime);
-        call("completion of " + name(bucket, key), () -> blob.commitBlockListWithResponse(
+        call("commit of " + name(bucket, key), () -> blob.commitBlockListWithResponse(
                 new BlockBlobCommitBlockListOptions(blocks).setHeaders(headers), null, Context.NONE));
-        return find(bucket, key).orElseThrow(() -> new IOException(name(bucket, key) + " was uploaded and is not there"));
+        return find(bucket, key).orElseThrow(() -> new IOException(name(bucket, key) + " is missing after upload"));
     }
 
     private static byte[] read(Content content, long offset, int length) throws IOException {
         try (InputStream in = content.open(offset, length)) {
             byte[] block = in.readNBytes(length);
             if (block.length == length) return block;
-            throw new IOException("the content ends after " + (offset + block.length) + " bytes, expected were " + (offset + length));
+            throw new IOException("content ended after " + (offset + block.length) + " bytes, expected " + (offset + length));
         }
     }
 

@@ -33,8 +33,7 @@ public final class GoogleProvider implements StorageProvider {
     public RemoteStorage open(RemoteConf definition, EndpointPolicy endpoints) throws IOException {
         String credentials = definition.getGcsGoogleApplicationCredentials();
         if (!credentials.isEmpty() && !credentials.strip().startsWith("{")) {
-            throw new IOException("storage " + definition.getName() + " has the name of a file for credentials, which other machines may"
-                    + " not have; run remote.configure again, which stores what the file has");
+            throw new IOException("storage " + definition.getName() + " references a credentials file, which may not exist on other machines;" + " run remote.configure again to store the file's contents");
         }
         String emulator = environment.getOrDefault(EMULATOR, "");
         String endpoint = emulator.isEmpty() || emulator.contains("://") ? emulator : "http://" + emulator;

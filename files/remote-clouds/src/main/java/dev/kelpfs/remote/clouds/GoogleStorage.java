@@ -90,7 +90,7 @@ final class GoogleStorage implements RemoteStorage {
         GoogleCredentials login = GoogleCredentials.fromStream(
                 new ByteArrayInputStream(credentials.getBytes(StandardCharsets.UTF_8)), () -> tokens);
         if (login instanceof ServiceAccountCredentials account) endpoints.check(account.getTokenServerUri());
-        else if (!(login instanceof UserCredentials)) throw new IOException("the credentials must be those of a service account or a user");
+        else if (!(login instanceof UserCredentials)) throw new IOException("credentials must be for a service account or a user");
         return login.createScoped(StorageScopes.DEVSTORAGE_FULL_CONTROL);
     }
 
@@ -157,7 +157,7 @@ final class GoogleStorage implements RemoteStorage {
     }
 
     private static String name(String bucket, String key) {
-        return "object " + key + " of bucket " + bucket;
+        return "object " + key + " in bucket " + bucket;
     }
 
     @Override
@@ -166,7 +166,7 @@ final class GoogleStorage implements RemoteStorage {
         String next = null;
         do {
             String token = next;
-            Buckets page = call("list of buckets", () -> client.buckets().list(project).setPageToken(token).execute());
+            Buckets page = call("bucket listing", () -> client.buckets().list(project).setPageToken(token).execute());
             if (page.getItems() != null) page.getItems().forEach(bucket -> names.add(bucket.getName()));
             next = page.getNextPageToken();
         } while (next != null);
@@ -185,7 +185,7 @@ final class GoogleStorage implements RemoteStorage {
 
     @Override
     public boolean isEmpty(String bucket) throws IOException {
-        return call("list of bucket " + bucket, () -> client.objects().list(bucket).setMaxResults(1L).execute().getItems()) == null;
+        return call("listing of bucket " + bucket, () -> client.objects().list(bucket).setMaxResults(1L).execute().getItems()) == null;
     }
 
     @Override
@@ -193,7 +193,7 @@ final class GoogleStorage implements RemoteStorage {
         String next = null;
         do {
             String token = next;
-            Objects page = call("list of bucket " + bucket, () ->
+            Objects page = call("listing of bucket " + bucket, () ->
                     client.objects().list(bucket).setPrefix(prefix).setMaxResults((long) PAGE).setPageToken(token).execute());
             if (page.getItems() != null) {
                 for (StorageObject item : page.getItems()) visitor.visit(object(item));
@@ -208,7 +208,7 @@ final class GoogleStorage implements RemoteStorage {
 
     private Optional<StorageObject> look(String bucket, String key) throws IOException {
         try {
-            return Optional.of(call("look-up of " + name(bucket, key), () -> client.objects().get(bucket, key).execute()));
+            return Optional.of(call("lookup of " + name(bucket, key), () -> client.objects().get(bucket, key).execute()));
         } catch (IOException failed) {
             if (isResponse(failed, NOT_FOUND)) return Optional.empty();
             throw failed;

@@ -115,12 +115,12 @@ final class S3Storage implements RemoteStorage {
     }
 
     private static String name(String bucket, String key) {
-        return "object " + key + " of bucket " + bucket;
+        return "object " + key + " in bucket " + bucket;
     }
 
     @Override
     public List<String> buckets() throws IOException {
-        return call("list of buckets", () -> client.listBuckets().buckets().stream().map(Bucket::name).toList());
+        return call("bucket listing", () -> client.listBuckets().buckets().stream().map(Bucket::name).toList());
     }
 
     @Override
@@ -139,7 +139,7 @@ final class S3Storage implements RemoteStorage {
 
     @Override
     public boolean isEmpty(String bucket) throws IOException {
-        return call("list of bucket " + bucket,
+        return call("listing of bucket " + bucket,
                 () -> client.listObjectsV2(request -> request.bucket(bucket).maxKeys(1)).contents().isEmpty());
     }
 
@@ -148,7 +148,7 @@ final class S3Storage implements RemoteStorage {
         String next = null;
         do {
             String token = next;
-            var page = call("list of bucket " + bucket,
+            var page = call("listing of bucket " + bucket,
                     () -> client.listObjectsV2(request -> request.bucket(bucket).prefix(prefix).continuationToken(token)));
             for (var object : page.contents()) {
                 visitor.visit(new RemoteObject(object.key(), object.size(), object.lastModified().getEpochSecond(), plain(object.eTag())));
@@ -165,7 +165,7 @@ final class S3Storage implements RemoteStorage {
     public Optional<RemoteObject> find(String bucket, String key) throws IOException {
         try {
             HeadObjectResponse found =
-                    call("look-up of " + name(bucket, key), () -> client.headObject(request -> request.bucket(bucket).key(key)));
+                    call("lookup of " + name(bucket, key), () -> client.headObject(request -> request.bucket(bucket).key(key)));
             return Optional.of(new RemoteObject(
                     key, found.contentLength(), found.lastModified().getEpochSecond(), plain(found.eTag())));
         } catch (IOException failed) {
@@ -195,7 +195,7 @@ final class S3Storage implements RemoteStorage {
             }, body(content, 0, bytes, type)));
         }
         // Looked up again, because only this gives the modification time that listings will have.
-        return find(bucket, key).orElseThrow(() -> new IOException(name(bucket, key) + " was uploaded and is not there"));
+        return find(bucket, key).orElseThrow(() -> new IOException(name(bucket, key) + " is missing after upload"));
     }
 
     private static RequestBody body(Content content, long offset, long bytes, String type) {
@@ -226,11 +226,11 @@ final class S3Storage implements RemoteStorage {
                         body(content, from, length, type)).eTag());
                 parts.add(CompletedPart.builder().partNumber(number).eTag(etag).build());
             }
-            call("completion of " + name(bucket, key), () -> client.completeMultipartUpload(
+            call("completion of the upload of " + name(bucket, key), () -> client.completeMultipartUpload(
                     request -> request.bucket(bucket).key(key).uploadId(upload).multipartUpload(all -> all.parts(parts))));
         } catch (IOException failed) {
             try {
-                call("end of the broken upload of " + name(bucket, key),
+                call("abort of the failed upload of " + name(bucket, key),
                         () -> client.abortMultipartUpload(request -> request.bucket(bucket).key(key).uploadId(upload)));
             } catch (IOException notEnded) {
                 failed.addSuppressed(notEnded);

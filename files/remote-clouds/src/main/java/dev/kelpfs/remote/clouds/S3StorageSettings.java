@@ -27,7 +27,7 @@ record S3StorageSettings(String endpoint, String region, String accessKey, Strin
             case "storj" -> s3(of.getStorjEndpoint(), "us-west-2", of.getStorjAccessKey(), of.getStorjSecretKey(), true, "");
             case "contabo" -> s3(of.getContaboEndpoint(), or(of.getContaboRegion(), "us-east-1"), of.getContaboAccessKey(),
                     of.getContaboSecretKey(), true, "");
-            default -> throw new IllegalArgumentException("storages of the type " + of.getType() + " do not speak this protocol");
+            default -> throw new IllegalArgumentException("storage type " + of.getType() + " is not S3-compatible");
         };
     }
 

@@ -25,7 +25,7 @@ class AzureStorageTest {
 
     @Test
     void anAccountNeedsItsKey() {
-        assertThatThrownBy(() -> open("http://127.0.0.1:1/" + ACCOUNT, "")).hasMessageContaining("needs the key");
+        assertThatThrownBy(() -> open("http://127.0.0.1:1/" + ACCOUNT, "")).hasMessageContaining("requires an Azure account key");
     }
 
     @Test

@@ -41,8 +41,8 @@ final class CassandraSession implements AutoCloseable {
     static CassandraSession open(StoreSettings settings) throws ConfigurationException, IOException {
         List<String> hosts = settings.texts("hosts");
         String keyspace = settings.text("keyspace", "");
-        if (hosts.isEmpty()) throw new ConfigurationException(settings.key("hosts") + " is missing; it is a list of hosts and ports");
-        if (keyspace.isEmpty()) throw new ConfigurationException(settings.key("keyspace") + " is missing");
+        if (hosts.isEmpty()) throw new ConfigurationException(settings.key("hosts") + " is required; set it to a list of hosts and ports");
+        if (keyspace.isEmpty()) throw new ConfigurationException(settings.key("keyspace") + " is required");
         String place = "Cassandra at " + String.join(", ", hosts) + ", keyspace " + keyspace;
         CqlSessionBuilder builder = CqlSession.builder()
                 .withConfigLoader(options(settings))
@@ -61,8 +61,7 @@ final class CassandraSession implements AutoCloseable {
         try {
             return new CassandraSession(builder.build(), place);
         } catch (InvalidKeyspaceException missing) {
-            throw new IOException(place + ": there is no such keyspace. Create it first, for example with CREATE KEYSPACE " + keyspace
-                    + " WITH replication = {'class': 'NetworkTopologyStrategy', 'datacenter1': 3};", missing);
+            throw new IOException(place + ": the keyspace does not exist. Create it first, for example with CREATE KEYSPACE " + keyspace + " WITH replication = {'class': 'NetworkTopologyStrategy', 'datacenter1': 3};", missing);
         } catch (DriverException | IllegalStateException failed) {
             throw new IOException("cannot connect to " + place + ": " + reason(failed), failed);
         }
@@ -99,13 +98,13 @@ final class CassandraSession implements AutoCloseable {
             int port = hasPort ? Integer.parseInt(host.substring(colon + 1)) : DEFAULT_PORT;
             if (port > 0 && port <= MAX_PORT) return new InetSocketAddress(hasPort ? host.substring(0, colon) : host, port);
         } catch (NumberFormatException notANumber) {
-            throw new ConfigurationException(settings.key("hosts") + " must have addresses such as db1:9042, got " + host, notANumber);
+            throw new ConfigurationException(settings.key("hosts") + " must contain addresses such as db1:9042, got " + host, notANumber);
         }
-        throw new ConfigurationException(settings.key("hosts") + " must have ports from 1 to " + MAX_PORT + ", got " + host);
+        throw new ConfigurationException("ports in " + settings.key("hosts") + " must be between 1 and " + MAX_PORT + ", got " + host);
     }
 
     IOException failure(Throwable failed) {
-        return new IOException("the filer's names are in " + place + ", which failed: " + reason(failed), failed);
+        return new IOException("filer metadata store (" + place + ") failed: " + reason(failed), failed);
     }
 
     /** The driver's own message lists all nodes; that of the first is enough. */

@@ -72,8 +72,7 @@ final class CassandraTable {
                 return new CassandraTable(session, hasHash, unlisted);
             } catch (DriverException refused) {
                 refused.addSuppressed(missing);
-                throw new IOException(session + ": the table filemeta is missing or has other columns, and cannot be created: "
-                        + refused.getMessage() + ". Type: " + create + ";", refused);
+                throw new IOException(session + ": table filemeta is missing or has different columns, and could not be created: " + refused.getMessage() + ". Run: " + create + ";", refused);
             }
         } catch (DriverException failed) {
             throw session.failure(failed);

@@ -69,8 +69,7 @@ final class EtcdConnections implements AutoCloseable {
         List<ManagedChannel> members = new ArrayList<>();
         for (String server : servers) {
             if (!server.matches("[^/]+:\\d+")) {
-                throw new ConfigurationException(settings.key("servers") + " must be hosts and ports such as localhost:2379, separated by"
-                        + " commas, got \"" + server + "\" from " + settings.configuration().origin(settings.key("servers")));
+                throw new ConfigurationException(settings.key("servers") + " must be a comma-separated list of hosts and ports such as localhost:2379, got \"" + server + "\" from " + settings.configuration().origin(settings.key("servers")));
             }
             // The brackets of IPv6 addresses must be escaped in the path of a URI.
             NettyChannelBuilder builder = NettyChannelBuilder.forTarget("dns:///" + server.replace("[", "%5B").replace("]", "%5D"))
@@ -89,7 +88,7 @@ final class EtcdConnections implements AutoCloseable {
         } catch (IllegalArgumentException wrong) {
             throw new ConfigurationException(settings.key("timeout") + ": " + wrong.getMessage(), wrong);
         }
-        throw new ConfigurationException(settings.key("timeout") + " must be above 0 and at most 1m, got " + text);
+        throw new ConfigurationException(settings.key("timeout") + " must be positive and at most 1m, got " + text);
     }
 
     private static SslContext tls(StoreSettings settings) throws ConfigurationException {
@@ -187,10 +186,10 @@ final class EtcdConnections implements AutoCloseable {
     private IOException failure(StatusRuntimeException failed) {
         String reason = String.valueOf(failed.getStatus().getDescription());
         if (reason.contains("space exceeded")) {
-            reason += ". Compact and defragment it, then type: etcdctl alarm disarm. --auto-compaction-retention keeps it small";
+            reason += ". Compact and defragment etcd, then run: etcdctl alarm disarm. Set" + " --auto-compaction-retention to limit its size";
         }
         return new IOException(
-                "the filer's names are in " + place + ", which failed: " + failed.getStatus().getCode() + ", " + reason, failed);
+                "filer metadata store (" + place + ") failed: " + failed.getStatus().getCode() + ", " + reason, failed);
     }
 
     @Override

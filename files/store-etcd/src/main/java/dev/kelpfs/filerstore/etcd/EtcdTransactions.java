@@ -59,7 +59,7 @@ final class EtcdTransactions {
             Optional<ByteString> found = connections.find(key);
             // Not kept: the next transaction would match it, and overwrite what the other filer did.
             if (found.isEmpty() || !found.get().startsWith(owner)) {
-                throw new IOException("another filer writes to the names in " + connections + " since; stop one of the two");
+                throw new IOException("fenced: another filer is now writing to the metadata store " + connections + "; stop one of the two");
             }
             last = found;
             // It was made, and its first answer was lost. Otherwise an earlier one was made that seemed to have failed.

@@ -74,12 +74,12 @@ final class RedisConnections implements AutoCloseable {
                 case "redis_cluster2" -> new RedisConnections(place, new ClusterConnectionProvider(servers, client, pool), true);
                 case "redis2_sentinel" -> {
                     String master = settings.text("masterName", "");
-                    if (master.isEmpty()) throw new ConfigurationException(settings.key("masterName") + " is missing");
+                    if (master.isEmpty()) throw new ConfigurationException(settings.key("masterName") + " is required");
                     DefaultJedisClientConfig sentinels =
                             client(settings, settings.text("sentinel_username", ""), settings.text("sentinel_password", ""))
                                     .database(0).build();
                     yield new RedisConnections(
-                            "the Redis \"" + master + "\" of the sentinels at " + place.substring("Redis at ".length()),
+                            "Redis master \"" + master + "\" via sentinels at " + place.substring("Redis at ".length()),
                             new SentineledConnectionProvider(master, client, pool, servers, sentinels), false);
                 }
                 default -> new RedisConnections(place, new PooledConnectionProvider(servers.iterator().next(), client, pool), false);
@@ -180,13 +180,12 @@ final class RedisConnections implements AutoCloseable {
             return;
         }
         if (!memory.contains("maxmemory_policy:allkeys") || memory.contains("maxmemory:0\r")) return;
-        throw new IOException(place + " drops any of its keys when it is full, and files with them. Let it keep them: type CONFIG SET"
-                + " maxmemory-policy noeviction in redis-cli");
+        throw new IOException(place + " evicts arbitrary keys when full, which would lose files. To disable eviction, run CONFIG SET" + " maxmemory-policy noeviction in redis-cli");
     }
 
     IOException failure(JedisException failed) {
-        String advice = isFull(failed) ? " It is full: raise its maxmemory, or delete files, whose events still take room for a day" : "";
-        return new IOException("the filer's names are in " + place + ", which failed: " + reason(failed) + advice, failed);
+        String advice = isFull(failed) ? " Redis is full: raise its maxmemory or delete files (their events still use space for a day)" : "";
+        return new IOException("filer metadata store (" + place + ") failed: " + reason(failed) + advice, failed);
     }
 
     static boolean isFull(JedisException failed) {

@@ -232,6 +232,6 @@ final class RedisTransactions {
     }
 
     private static JedisDataException lost() {
-        return new JedisDataException("another filer writes to this database since; stop one of the two");
+        return new JedisDataException("fenced: another filer is now writing to this database; stop one of the two");
     }
 }

@@ -23,7 +23,7 @@ record DataSourceName(String user, String password, String host, int port, Strin
     static DataSourceName parse(String text) throws ConfigurationException {
         Matcher form = FORM.matcher(text);
         if (!form.matches()) {
-            throw new ConfigurationException("dsn must look like user:password@tcp(host:3306)/database; others than tcp are not supported");
+            throw new ConfigurationException("dsn must look like user:password@tcp(host:3306)/database; only tcp is supported");
         }
         String account = Optional.ofNullable(form.group(1)).orElse("");
         int colon = account.indexOf(':');

@@ -27,7 +27,7 @@ record SqlAddress(String url, String user, String password, Map<String, String> 
         if (dialect == Dialect.SQLITE) {
             String file = sqliteFile(settings);
             String url = "jdbc:sqlite:" + file + "?journal_mode=WAL&synchronous=FULL";
-            return new SqlAddress(url, "", "", Map.of(), "the SQLite file " + file);
+            return new SqlAddress(url, "", "", Map.of(), "SQLite file " + file);
         }
         boolean isPostgres = dialect == Dialect.POSTGRES;
         String dsn = isPostgres ? "" : settings.text("dsn", "");
@@ -48,7 +48,7 @@ record SqlAddress(String url, String user, String password, Map<String, String> 
             options.put("connectTimeout", "5");
             options.put("socketTimeout", "30");
         } else {
-            settings.refuse("client_crt", "TLS to this database works without a certificate of the client only");
+            settings.refuse("client_crt", "client certificates cannot be used with this database");
             boolean isEncrypted = settings.flag("enable_tls", false) || (!name.tls().isEmpty() && !name.tls().equals("false"));
             boolean trustsAll = settings.flag("tls_insecure_skip_verify", false) || name.tls().equals("skip-verify");
             options.put("sslMode", !isEncrypted ? "" : trustsAll ? "trust" : "verify-full");

@@ -73,7 +73,7 @@ final class SqlStore implements FilerStore {
         try (Connection connection = connections.getConnection()) {
             return call.run(connection);
         } catch (SQLException failed) {
-            throw new IOException("the filer's names are in " + place + ", which failed: " + failed.getMessage(), failed);
+            throw new IOException("filer metadata store (" + place + ") failed: " + failed.getMessage(), failed);
         }
     }
 
@@ -242,10 +242,7 @@ final class SqlStore implements FilerStore {
     /** Tables of SeaweedFS in MySQL pad names with spaces before they compare them. */
     private static void requireName(Tables.Table table, String name) throws SQLException {
         if (table.canHold(name)) return;
-        throw new SQLException("the table " + table.name() + " cannot tell names apart that end with a space or hold control"
-                + " characters, such as \"" + name
-                + "\". Type: ALTER TABLE `" + table.name() + "` MODIFY name VARCHAR(766) COLLATE utf8mb4_nopad_bin NOT NULL;"
-                + " (MySQL: utf8mb4_0900_bin)");
+        throw new SQLException("table " + table.name() + " cannot distinguish names that end with a space or contain control characters, such as \"" + name + "\". Run: ALTER TABLE `" + table.name() + "` MODIFY name VARCHAR(766) COLLATE utf8mb4_nopad_bin NOT NULL; (MySQL: utf8mb4_0900_bin)");
     }
 
     private static void bind(PreparedStatement statement, Object... values) throws SQLException {

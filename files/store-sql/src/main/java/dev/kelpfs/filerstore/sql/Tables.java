@@ -92,7 +92,7 @@ final class Tables {
         try (PreparedStatement create = connection.prepareStatement(wanted)) {
             create.execute();
         }
-        return find(connection, name).orElseThrow(() -> new SQLException("the table " + name + " was created and is not there"));
+        return find(connection, name).orElseThrow(() -> new SQLException("table " + name + " is missing after creation"));
     }
 
     /** Removes the table of a deleted bucket, unless something is in it. */
@@ -119,9 +119,7 @@ final class Tables {
                         SELECT collation_name FROM information_schema.columns
                         WHERE table_schema = DATABASE() AND table_name = ? AND column_name = 'name'""", name);
                 if (collation.isPresent() && !collation.get().endsWith("_bin")) {
-                    throw new SQLException("the table " + name + " takes names for the same that differ in case or accents ("
-                            + collation.get()
-                            + "). Type: ALTER TABLE `" + name + "` MODIFY name VARCHAR(766) COLLATE utf8mb4_bin NOT NULL;");
+                    throw new SQLException("table " + name + " has a collation that ignores case or accents (" + collation.get() + "). Run: ALTER TABLE `" + name + "` MODIFY name VARCHAR(766) COLLATE utf8mb4_bin NOT NULL;");
                 }
                 yield collation.map(text -> new Table(name, true, !text.contains("nopad") && !text.contains("0900")));
             }

@@ -18,6 +18,6 @@ final class Absent {
 
     @SuppressWarnings("DoNotCallSuggester") // A request handler whose only response is an error.
     static void loginProfile(Call call, ResponseDocument answer) {
-        throw IamError.NO_SUCH_ENTITY.failure("there are no passwords here, so " + Users.name(call) + " has no login profile");
+        throw IamError.NO_SUCH_ENTITY.failure(Users.name(call) + " has no login profile; passwords are not supported");
     }
 }

@@ -47,7 +47,7 @@ final class AccessKeys {
         files.change(transaction -> {
             StoredRecord<Identity> user = transaction.require(RecordKind.USERS, name);
             if (user.record().getCredentialsCount() >= MOST) {
-                throw IamError.LIMIT_EXCEEDED.failure("a user has at most " + MOST + " access keys; delete one of " + name + " first");
+                throw IamError.LIMIT_EXCEEDED.failure("a user can have at most " + MOST + " access keys; delete one from " + name + " first");
             }
             transaction.put(RecordKind.USERS, user.with(user.record().toBuilder().addCredentials(key).build())
                     .withDetails(details -> details.putKeys(key.getAccessKey(), now.getEpochSecond())));
@@ -72,7 +72,7 @@ final class AccessKeys {
         String id = call.form().required("AccessKeyId");
         String user = identities.latest().holderOf(id).map(holder -> AccountName.of(holder.identity().name()))
                 .filter(name -> name.account().equals(files.account().separate())).map(AccountName::name)
-                .orElseThrow(() -> IamError.NO_SUCH_ENTITY.failure("there is no active access key " + id));
+                .orElseThrow(() -> IamError.NO_SUCH_ENTITY.failure("no active access key " + id));
         Optional<Instant> last = identities.uses().last(id);
         Users.writeName(answer, user).open("AccessKeyLastUsed", used -> {
             last.ifPresent(time -> used.time("LastUsedDate", time));
@@ -99,7 +99,7 @@ final class AccessKeys {
             StoredRecord<Identity> user = transaction.require(RecordKind.USERS, name);
             List<Credential> old = user.record().getCredentialsList();
             if (old.stream().noneMatch(key -> key.getAccessKey().equals(id))) {
-                throw IamError.NO_SUCH_ENTITY.failure("the user " + name + " has no access key " + id);
+                throw IamError.NO_SUCH_ENTITY.failure("user " + name + " has no access key " + id);
             }
             List<Credential> left = old.stream()
                     .flatMap(key -> key.getAccessKey().equals(id) ? change.apply(key).stream() : Stream.of(key)).toList();

@@ -40,7 +40,7 @@ record Arns(IamAccount account) {
         if (BuiltInPolicies.ALL.containsKey(arn)) return arn;
         if (arn.startsWith(BuiltInPolicies.PREFIX)) {
             throw IamError.NO_SUCH_ENTITY.failure(
-                    "there is no policy " + arn + "; of AWS's own there are " + BuiltInPolicies.ALL.keySet().stream().sorted().toList());
+                    "policy " + arn + " does not exist; the available AWS managed policies are " + BuiltInPolicies.ALL.keySet().stream().sorted().toList());
         }
         return name(RecordKind.POLICIES, arn);
     }

@@ -105,8 +105,7 @@ final class Groups {
             Group group = transaction.require(RecordKind.GROUPS, name).record();
             boolean hasPolicies = group.getPolicyNamesCount() > 0 || !InlinePolicies.OF_GROUPS.of(transaction, name).isEmpty();
             if (group.getMembersCount() > 0 || hasPolicies) {
-                throw IamError.DELETE_CONFLICT.failure("the group " + name + " still has " + (hasPolicies ? "policies" : "members")
-                        + "; remove them first");
+                throw IamError.DELETE_CONFLICT.failure("group " + name + " still has " + (hasPolicies ? "policies" : "members") + "; remove them first");
             }
             transaction.delete(RecordKind.GROUPS, name);
             return name;
@@ -118,7 +117,7 @@ final class Groups {
         users.requireStored(user);
         String name = name(call);
         int others = (int) users.groups(user).stream().filter(group -> !group.name().equals(name)).count();
-        if (others >= MOST_OF_USER) throw IamError.LIMIT_EXCEEDED.failure("a user is in at most " + MOST_OF_USER + " groups");
+        if (others >= MOST_OF_USER) throw IamError.LIMIT_EXCEEDED.failure("a user can belong to at most " + MOST_OF_USER + " groups");
         files.change(transaction -> {
             transaction.require(RecordKind.USERS, user);
             StoredRecord<Group> group = transaction.require(RecordKind.GROUPS, name);
@@ -136,7 +135,7 @@ final class Groups {
             StoredRecord<Group> group = transaction.require(RecordKind.GROUPS, name);
             List<String> left = group.record().getMembersList().stream().filter(member -> !member.equals(user)).toList();
             if (left.size() == group.record().getMembersCount()) {
-                throw IamError.NO_SUCH_ENTITY.failure("the user " + user + " is not in the group " + name);
+                throw IamError.NO_SUCH_ENTITY.failure("user " + user + " is not a member of group " + name);
             }
             transaction.put(RecordKind.GROUPS, group.with(group.record().toBuilder().clearMembers().addAllMembers(left).build()));
             return name;

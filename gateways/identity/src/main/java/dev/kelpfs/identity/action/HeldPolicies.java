@@ -122,7 +122,7 @@ final class HeldPolicies<M extends Message> {
             StoredRecord<M> holder = transaction.require(place.kind, name(call));
             List<String> attached = new ArrayList<>(place.attached.apply(holder.record()));
             if (!attached.remove(policy)) {
-                throw IamError.NO_SUCH_ENTITY.failure("the policy " + policy + " is not attached to " + holder.name());
+                throw IamError.NO_SUCH_ENTITY.failure("policy " + policy + " is not attached to " + holder.name());
             }
             transaction.put(place.kind, holder.with(place.withAttached.apply(holder.record(), attached)));
             return policy;

@@ -94,7 +94,7 @@ public final class IamApi {
     public String respond(Call received, String requestId) throws IOException {
         AccountActions ofAccount = of(received);
         AccountActions.Action action = ofAccount.find(received.service(), received.action()).orElseThrow(() -> IamError.NOT_IMPLEMENTED
-                .failure("there is no action " + received.action() + " of " + received.service().code() + " here"));
+                .failure(received.service().code() + " action " + received.action() + " is not supported"));
         Call call = received.service() == Service.IAM ? asStored(received, ofAccount.files()) : received;
         if (call.service() == Service.IAM) authorize(call, ofAccount.files());
         IOException[] failed = new IOException[1];
@@ -133,7 +133,7 @@ public final class IamApi {
         if (call.isAnonymous()) throw IamError.MISSING_AUTHENTICATION_TOKEN.failure("this call must be signed with an access key");
         boolean isChange = READING.stream().noneMatch(call.action()::startsWith);
         if (isChange && isReadOnly) {
-            throw IamError.ACCESS_DENIED.failure("this gateway changes no users and policies, because of -s3.iam.readOnly");
+            throw IamError.ACCESS_DENIED.failure("users and policies are read-only on this gateway (-s3.iam.readOnly)");
         }
         String resource = resource(call, files);
         Identity caller = call.caller();
@@ -144,7 +144,7 @@ public final class IamApi {
         boolean isAllowed = decision == Decision.ALLOW || (decision == Decision.NONE && (caller.isAdministrator() || isAboutOneself));
         if (isAllowed && !isOfUser) return;
         throw IamError.ACCESS_DENIED.failure("User: " + caller.principal().arn() + " is not authorized to perform: iam:" + call.action()
-                + " on resource: " + resource + (isOfUser ? ", because sessions of GetSessionToken cannot call IAM" : ""));
+                + " on resource: " + resource + (isOfUser ? ", because GetSessionToken credentials cannot call IAM" : ""));
     }
 
     /** Policies can name what is in the common account with and without its number, as those of Ceph do. */

@@ -26,10 +26,9 @@ final class IamTags {
             String key = each.required("Key");
             String value = each.text("Value");
             if (key.length() > MOST_KEY_CHARACTERS || value.length() > MOST_VALUE_CHARACTERS) {
-                throw IamError.INVALID_INPUT.failure("a tag has a key of at most " + MOST_KEY_CHARACTERS + " and a value of at most "
-                        + MOST_VALUE_CHARACTERS + " characters, got " + key.length() + " and " + value.length());
+                throw IamError.INVALID_INPUT.failure("tag keys are limited to " + MOST_KEY_CHARACTERS + " characters and values to " + MOST_VALUE_CHARACTERS + ", got " + key.length() + " and " + value.length());
             }
-            if (!keys.add(key.toLowerCase(Locale.ROOT))) throw IamError.INVALID_INPUT.failure("the tag " + key + " is there twice");
+            if (!keys.add(key.toLowerCase(Locale.ROOT))) throw IamError.INVALID_INPUT.failure("duplicate tag key " + key);
             tags.add(UserTag.newBuilder().setKey(key).setValue(value).build());
         }
         return bounded(tags);
@@ -37,7 +36,7 @@ final class IamTags {
 
     private static List<UserTag> bounded(List<UserTag> tags) {
         if (tags.size() <= MOST) return tags;
-        throw IamError.LIMIT_EXCEEDED.failure("there can be at most " + MOST + " tags, got " + tags.size());
+        throw IamError.LIMIT_EXCEEDED.failure("at most " + MOST + " tags are allowed, got " + tags.size());
     }
 
     /** The old tags with others, which replace those with the same key. */

@@ -130,11 +130,11 @@ final class ManagedPolicies {
         files.change(transaction -> {
             StoredRecord<Policy> policy = transaction.require(RecordKind.POLICIES, name);
             if (!holders.isEmpty()) {
-                throw IamError.DELETE_CONFLICT.failure("the policy " + name + " is attached to " + String.join(", ", holders));
+                throw IamError.DELETE_CONFLICT.failure("policy " + name + " is attached to " + String.join(", ", holders));
             }
             if (policy.details().getVersionsCount() > 0) {
                 throw IamError.DELETE_CONFLICT.failure(
-                        "the policy " + name + " has other versions than the default one; delete them first");
+                        "policy " + name + " has non-default versions; delete them first");
             }
             transaction.delete(RecordKind.POLICIES, name);
             return name;
@@ -145,7 +145,7 @@ final class ManagedPolicies {
     private String ownName(Call call) {
         String name = new Arns(files.account()).policyName(call.form().required(ARN));
         if (!BuiltInPolicies.ALL.containsKey(name)) return name;
-        throw IamError.ACCESS_DENIED.failure(name + " is always there and cannot be changed; make a policy of your own");
+        throw IamError.ACCESS_DENIED.failure(name + " is built in and cannot be modified; create a customer managed policy instead");
     }
 
     private record Holder(RecordKind<?> kind, String name, String id) {
@@ -210,7 +210,7 @@ final class ManagedPolicies {
             StoredRecord<Policy> policy = transaction.require(RecordKind.POLICIES, ownName(call));
             List<IamPolicyVersion> others = policy.details().getVersionsList();
             if (others.size() + 1 >= MOST_VERSIONS) {
-                throw IamError.LIMIT_EXCEEDED.failure("a policy has at most " + MOST_VERSIONS + " versions; delete one of them first");
+                throw IamError.LIMIT_EXCEEDED.failure("a policy can have at most " + MOST_VERSIONS + " versions; delete one first");
             }
             IamPolicyVersion current = defaultVersion(policy.details());
             int last = Math.max(policy.details().getLastVersion(), number(current));
@@ -248,7 +248,7 @@ final class ManagedPolicies {
 
     private static IamPolicyVersion version(StoredRecord<Policy> policy, String id) {
         return policy.details().getVersionsList().stream().filter(version -> version.getId().equals(id)).findFirst()
-                .orElseThrow(() -> IamError.NO_SUCH_ENTITY.failure("the policy " + policy.name() + " has no version " + id));
+                .orElseThrow(() -> IamError.NO_SUCH_ENTITY.failure("policy " + policy.name() + " has no version " + id));
     }
 
     void setDefaultVersion(Call call, ResponseDocument answer) throws IOException {
@@ -296,7 +296,7 @@ final class ManagedPolicies {
         files.change(transaction -> {
             StoredRecord<Policy> policy = transaction.require(RecordKind.POLICIES, ownName(call));
             if (defaultVersion(policy.details()).getId().equals(id)) {
-                throw IamError.DELETE_CONFLICT.failure(id + " is the default version; make another one the default first");
+                throw IamError.DELETE_CONFLICT.failure(id + " is the default version; set a different default version first");
             }
             List<IamPolicyVersion> left = new ArrayList<>(policy.details().getVersionsList());
             left.remove(version(policy, id));

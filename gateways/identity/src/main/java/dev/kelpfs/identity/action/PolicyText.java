@@ -37,7 +37,7 @@ final class PolicyText {
             policy.requireDistinctStatements();
             return policy;
         } catch (IllegalArgumentException wrong) {
-            throw IamError.MALFORMED_POLICY.failure("the policy is not valid: " + wrong.getMessage());
+            throw IamError.MALFORMED_POLICY.failure("invalid policy: " + wrong.getMessage());
         }
     }
 
@@ -45,7 +45,7 @@ final class PolicyText {
     static void requireSize(Collection<String> documents, int mostCharacters) {
         long characters = documents.stream().flatMapToInt(String::chars).filter(character -> !Character.isWhitespace(character)).count();
         if (characters <= mostCharacters) return;
-        throw IamError.LIMIT_EXCEEDED.failure("policies here have at most " + mostCharacters + " characters, got " + characters);
+        throw IamError.LIMIT_EXCEEDED.failure("policy size is limited to " + mostCharacters + " characters, got " + characters);
     }
 
     /** As answers have it: percent-encoded. */

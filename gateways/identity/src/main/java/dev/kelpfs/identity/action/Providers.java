@@ -60,8 +60,7 @@ final class Providers {
         String url = call.form().required("Url");
         String name = IdentityProvider.nameOf(url);
         if (!url.matches("https?://[A-Za-z0-9][\\x21-\\x7e&&[^?%]]*") || name.length() > MOST_CHARACTERS) {
-            throw IamError.INVALID_INPUT.failure("Url must be that of the issuer, as https://id.example.com/path, without a query and with"
-                    + " at most " + MOST_CHARACTERS + " characters, got " + url);
+            throw IamError.INVALID_INPUT.failure("Url must be the issuer URL, such as https://id.example.com/path, with no query string and at" + " most " + MOST_CHARACTERS + " characters, got " + url);
         }
         IamProvider provider = IamProvider.newBuilder().setUrl(url).addAllClientIds(clients(call.form().texts("ClientIDList")))
                 .addAllThumbprints(call.form().texts("ThumbprintList")).build();
@@ -78,7 +77,7 @@ final class Providers {
 
     private static List<String> clients(List<String> ids) {
         if (ids.size() <= MOST_CLIENTS) return ids;
-        throw IamError.LIMIT_EXCEEDED.failure("a provider has at most " + MOST_CLIENTS + " client ids, got " + ids.size());
+        throw IamError.LIMIT_EXCEEDED.failure("a provider can have at most " + MOST_CLIENTS + " client IDs, got " + ids.size());
     }
 
     private static List<UserTag> checked(List<UserTag> tags) {
@@ -86,7 +85,7 @@ final class Providers {
             // Servers behind this one do things when they are asked with a query.
             if (tag.getKey().equals(KEYS_TAG) && !tag.getValue().matches("https?://[\\x21-\\x7e&&[^?]]+")) {
                 throw IamError.INVALID_INPUT.failure(
-                        "the tag " + KEYS_TAG + " must be the URL of the provider's keys, without a query, got " + tag.getValue());
+                        "tag " + KEYS_TAG + " must be the provider's JWKS URL with no query string, got " + tag.getValue());
             }
         }
         return tags;
@@ -142,7 +141,7 @@ final class Providers {
         changeClients(call, old -> {
             List<String> left = old.stream().filter(each -> !each.equals(id)).toList();
             if (!left.isEmpty() || old.isEmpty()) return left;
-            throw IamError.INVALID_INPUT.failure(id + " is the last client id; without one, tokens for all programs would count");
+            throw IamError.INVALID_INPUT.failure("cannot remove the last client ID " + id + "; without one, tokens issued to any application would be accepted");
         });
     }
 

@@ -45,7 +45,7 @@ final class Roles {
 
     void create(Call call, ResponseDocument answer) throws IOException {
         String name = name(call);
-        if (call.form().has("PermissionsBoundary")) throw IamError.NOT_IMPLEMENTED.failure("there are no permissions boundaries here");
+        if (call.form().has("PermissionsBoundary")) throw IamError.NOT_IMPLEMENTED.failure("permissions boundaries are not supported");
         IamRole record = trusting(IamRole.newBuilder().setName(name).setMaxSessionSeconds(seconds(call)),
                 PolicyText.trust(call.form(), "AssumeRolePolicyDocument"));
         StoredRecord<IamRole> role = new StoredRecord<>(name, record, IamDetails.newBuilder()
@@ -66,7 +66,7 @@ final class Roles {
     private static String description(Call call) {
         String text = call.form().text("Description");
         if (text.length() <= MOST_DESCRIPTION) return text;
-        throw IamError.VALIDATION_ERROR.failure("Description has at most " + MOST_DESCRIPTION + " characters, got " + text.length());
+        throw IamError.VALIDATION_ERROR.failure("Description is limited to " + MOST_DESCRIPTION + " characters, got " + text.length());
     }
 
     /** Notes who the trusted users are, so that somebody who gets one of their names later is not trusted. */
@@ -132,7 +132,7 @@ final class Roles {
         files.change(transaction -> {
             IamRole role = transaction.require(RecordKind.ROLES, name).record();
             if (role.getPolicyNamesCount() > 0 || role.getInlinePoliciesCount() > 0) {
-                throw IamError.DELETE_CONFLICT.failure("the role " + name + " still has policies; detach and delete them first");
+                throw IamError.DELETE_CONFLICT.failure("role " + name + " still has policies; detach or delete them first");
             }
             transaction.delete(RecordKind.ROLES, name);
             return name;

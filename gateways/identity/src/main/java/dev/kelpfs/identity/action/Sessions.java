@@ -62,7 +62,7 @@ final class Sessions {
         IamSession.Builder session = ofCaller(call).setName(name).setSourceIdentity(form.text("SourceIdentity"));
         List<UserTag> tags = IamTags.of(form);
         if (IamTags.without(session.getTagsList(), tags.stream().map(UserTag::getKey).toList()).size() < session.getTagsCount()) {
-            throw IamError.INVALID_INPUT.failure("a tag that goes from one session to the next cannot get another value");
+            throw IamError.INVALID_INPUT.failure("a transitive session tag cannot be overridden");
         }
         session.addAllTags(tags);
         session.addAllTransitiveTags(form.texts("TransitiveTagKeys"));
@@ -130,7 +130,7 @@ final class Sessions {
         if (call.isAnonymous()) throw unsigned();
         if (call.accessKeyId().isEmpty()) {
             throw IamError.ACCESS_DENIED.failure(
-                    "a session needs an access key; sign the call with the one that the server printed at its start");
+                    "a session requires an access key; sign the call with the key that the server printed" + " at startup");
         }
         IamSession.Builder session = IamSession.newBuilder();
         Optional<IamSession> before = identities.session(call.sessionToken());
@@ -146,17 +146,16 @@ final class Sessions {
         if (!form.text("Policy").isEmpty()) {
             String document = PolicyText.of(form, "Policy");
             if (document.length() > MOST_POLICY_CHARACTERS) {
-                throw IamError.PACKED_POLICY_TOO_LARGE.failure("Policy has at most " + MOST_POLICY_CHARACTERS + " characters, got "
-                        + document.length());
+                throw IamError.PACKED_POLICY_TOO_LARGE.failure("Policy is limited to " + MOST_POLICY_CHARACTERS + " characters, got " + document.length());
             }
             session.addPolicies(document);
         }
         List<CallParameters> arns = form.forms("PolicyArns");
-        if (arns.size() > MOST_POLICIES) throw IamError.VALIDATION_ERROR.failure("PolicyArns has at most " + MOST_POLICIES + " members");
+        if (arns.size() > MOST_POLICIES) throw IamError.VALIDATION_ERROR.failure("PolicyArns is limited to " + MOST_POLICIES + " members");
         for (CallParameters arn : arns) {
             String name = account.stored(new Arns(account).policyName(arn.required("arn")));
             Optional<Policy> policy = identities.orReloaded("policy/" + name, () -> identities.get().policy(name));
-            if (policy.isEmpty()) throw IamError.NO_SUCH_ENTITY.failure("there is no policy " + arn.required("arn"));
+            if (policy.isEmpty()) throw IamError.NO_SUCH_ENTITY.failure("policy " + arn.required("arn") + " does not exist");
             session.addPolicyNames(name);
         }
     }
@@ -175,7 +174,7 @@ final class Sessions {
 
     private static void requireUser(Call call) {
         if (call.sessionToken().isEmpty()) return;
-        throw IamError.ACCESS_DENIED.failure("Cannot call " + call.action() + " with session credentials; sign with the key of a user");
+        throw IamError.ACCESS_DENIED.failure("Cannot call " + call.action() + " with session credentials; sign with a user's access key");
     }
 
     void federationToken(Call call, ResponseDocument answer) throws IOException {
@@ -195,8 +194,7 @@ final class Sessions {
         SignedSession signed = identities.sign(session.setIssued(now).setExpires(now + seconds));
         int size = signed.token().length();
         if (size > MOST_TOKEN_CHARACTERS) {
-            throw IamError.PACKED_POLICY_TOO_LARGE.failure("policies and tags of this session are too long together, by "
-                    + 100 * (size - MOST_TOKEN_CHARACTERS) / MOST_TOKEN_CHARACTERS + " percent");
+            throw IamError.PACKED_POLICY_TOO_LARGE.failure("session policies and tags exceed the combined size limit by " + 100 * (size - MOST_TOKEN_CHARACTERS) / MOST_TOKEN_CHARACTERS + " percent");
         }
         answer.open("Credentials", keys -> keys.text("AccessKeyId", signed.key().id()).text("SecretAccessKey", signed.key().secret())
                 .text("SessionToken", signed.token()).time("Expiration", signed.expires()));

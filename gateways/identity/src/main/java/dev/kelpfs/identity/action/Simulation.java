@@ -51,7 +51,7 @@ final class Simulation {
         Identities all = identities.latest();
         Optional<Identity> found = arn.contains(":role/") ? all.roleOf(arn).map(Simulation::ofRole) : all.userOf(arn);
         Identity who = found.filter(known -> IamAccount.of(known).separate().equals(account.separate()))
-                .orElseThrow(() -> IamError.NO_SUCH_ENTITY.failure("there is no user or role " + arn));
+                .orElseThrow(() -> IamError.NO_SUCH_ENTITY.failure("user or role " + arn + " does not exist"));
         respond(call, answer, who);
     }
 
@@ -82,8 +82,7 @@ final class Simulation {
         List<String> resources = form.has("ResourceArns.member.1") ? form.texts("ResourceArns") : List.of("*");
         if (actions.isEmpty()) throw IamError.VALIDATION_ERROR.failure("ActionNames is missing");
         if (actions.size() * resources.size() > MOST_PAIRS) {
-            throw IamError.VALIDATION_ERROR.failure("at most " + MOST_PAIRS + " pairs of an action and a resource, got "
-                    + actions.size() * resources.size());
+            throw IamError.VALIDATION_ERROR.failure("at most " + MOST_PAIRS + " action/resource pairs are allowed, got " + actions.size() * resources.size());
         }
         Identity asked = who.with(policies);
         List<String[]> pairs = new ArrayList<>();

@@ -44,7 +44,7 @@ final class Users {
     static String name(Call call) {
         return call.form().optionalName(NAME, NAME_CHARACTERS).orElseGet(() -> {
             if (call.caller().principal().isUser()) return call.userName();
-            throw IamError.VALIDATION_ERROR.failure("UserName is missing, and the caller is no user");
+            throw IamError.VALIDATION_ERROR.failure("UserName is required when the caller is not a user");
         });
     }
 
@@ -67,13 +67,13 @@ final class Users {
     /** @throws dev.kelpfs.identity.protocol.IamException UnmodifiableEntity if the user is in the configuration of the gateway */
     void requireStored(String name) {
         if (!identities.isConfigured(files.account().stored(name))) return;
-        throw IamError.UNMODIFIABLE_ENTITY.failure("the user " + name + " is in the configuration file of the gateway; change it there");
+        throw IamError.UNMODIFIABLE_ENTITY.failure("user " + name + " is defined in the gateway's configuration file; change it there");
     }
 
     /** Users without an account have their name as the id of one. */
     private void requireNoAccount(String name) {
         if (!files.account().separate().isEmpty() || !identities.get().isSeparate(name)) return;
-        throw IamError.ENTITY_ALREADY_EXISTS.failure(name + " is the number of an account; take another name");
+        throw IamError.ENTITY_ALREADY_EXISTS.failure(name + " is an account number; choose a different name");
     }
 
     void get(Call call, ResponseDocument answer) throws IOException {
@@ -84,7 +84,7 @@ final class Users {
             return;
         }
         Principal configured = identities.get().named(files.account().stored(name)).map(dev.kelpfs.identity.Identity::principal)
-                .orElseThrow(() -> IamError.NO_SUCH_ENTITY.failure("there is no user " + name));
+                .orElseThrow(() -> IamError.NO_SUCH_ENTITY.failure("user " + name + " does not exist"));
         answer.open("User", user -> writeName(user.text("Path", "/"), name).text("UserId", configured.id())
                 .text("Arn", configured.arn()).time("CreateDate", Instant.EPOCH));
     }
@@ -164,7 +164,7 @@ final class Users {
             if (!groups.isEmpty()) left.add("groups (" + String.join(", ", groups) + ")");
             if (!left.isEmpty()) {
                 throw IamError.DELETE_CONFLICT.failure(
-                        "the user " + name + " still has " + String.join(", ", left) + "; remove them first");
+                        "user " + name + " still has " + String.join(", ", left) + "; remove them first");
             }
             transaction.delete(RecordKind.USERS, name);
             return name;

@@ -153,15 +153,14 @@ final class WebIdentities {
         Optional<StoredRecord<IamProvider>> provider = providers.find(claims.provider().issuer());
         Optional<String> claim = provider.flatMap(found -> Providers.tag(found, Providers.POLICY_TAG));
         if (claim.isEmpty()) {
-            throw IamError.VALIDATION_ERROR.failure("RoleArn is missing. Without it the provider needs the tag " + Providers.POLICY_TAG
-                    + " with the name of the claim that has the policies");
+            throw IamError.VALIDATION_ERROR.failure("RoleArn is missing; to omit it, tag the provider with " + Providers.POLICY_TAG + ", set to the name of the claim that lists the policies");
         }
         if (claims.provider().clients().isEmpty()) {
-            throw IamError.ACCESS_DENIED.failure("the provider has no client ids, so its tokens are good for roles only");
+            throw IamError.ACCESS_DENIED.failure("the provider has no client IDs, so its tokens can only be used to assume roles");
         }
         List<String> names = claims.texts(claim.get()).stream().flatMap(text -> List.of(text.split(",")).stream())
                 .map(String::strip).toList();
         if (!names.isEmpty()) return names;
-        throw IamError.ACCESS_DENIED.failure("the token has no claim " + claim.get() + " with the names of policies");
+        throw IamError.ACCESS_DENIED.failure("the token has no " + claim.get() + " claim with policy names");
     }
 }

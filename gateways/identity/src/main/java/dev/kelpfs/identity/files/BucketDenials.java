@@ -67,7 +67,7 @@ final class BucketDenials {
             String owner = bucket.getExtendedOrDefault(OWNER, ByteString.EMPTY).toStringUtf8();
             if (text.isEmpty()) return new Known(PolicySet.NONE, owner, until);
             Policy denials = Policy.stored(text.toStringUtf8(),
-                    problem -> LOG.debug("the policy of {} is not understood: {}", path, problem)).onlyDenials();
+                    problem -> LOG.debug("cannot parse the bucket policy of {}: {}", path, problem)).onlyDenials();
             return new Known(denials.isEmpty() ? PolicySet.NONE : new PolicySet(List.of(denials)), owner, until);
         } catch (IOException unreachable) {
             throw new UncheckedIOException(unreachable);

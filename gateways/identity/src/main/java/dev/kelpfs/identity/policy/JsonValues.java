@@ -20,7 +20,7 @@ final class JsonValues {
             JsonFormat.parser().merge(json, document);
             return document.build();
         } catch (InvalidProtocolBufferException wrong) {
-            throw new IllegalArgumentException("this is no JSON object: " + wrong.getMessage(), wrong);
+            throw new IllegalArgumentException("not a JSON object: " + wrong.getMessage(), wrong);
         }
     }
 
@@ -36,7 +36,7 @@ final class JsonValues {
                 case STRING_VALUE -> texts.add(each.getStringValue());
                 case BOOL_VALUE -> texts.add(Boolean.toString(each.getBoolValue()));
                 case NUMBER_VALUE -> texts.add(number(each.getNumberValue()));
-                default -> throw new IllegalArgumentException("expected a text or a list of texts, got " + each.getKindCase());
+                default -> throw new IllegalArgumentException("expected a string or a list of strings, got " + each.getKindCase());
             }
         }
         return texts;
@@ -49,7 +49,7 @@ final class JsonValues {
     /** Whether an object has no other members than these. @param unknown is told of each other one */
     static boolean hasOnly(Struct object, Set<String> members, Consumer<String> unknown) {
         List<String> others = object.getFieldsMap().keySet().stream().filter(name -> !members.contains(name)).toList();
-        others.forEach(name -> unknown.accept("a policy has no " + name + " here"));
+        others.forEach(name -> unknown.accept("unexpected policy element " + name));
         return others.isEmpty();
     }
 }

@@ -47,7 +47,7 @@ public final class Policy {
     public record Reason(Decision decision, String policy, String statement) {
         @Override
         public String toString() {
-            return statement + " of the policy " + policy;
+            return statement + " of policy " + policy;
         }
     }
 
@@ -107,9 +107,9 @@ public final class Policy {
 
     private static Policy stored(String json, Kind kind, Consumer<String> problems) {
         try {
-            return read(json, kind, problem -> problems.accept(problem + ", so what it allows there has no effect"));
+            return read(json, kind, problem -> problems.accept(problem + "; ignoring the affected Allow statements"));
         } catch (IllegalArgumentException wrong) {
-            problems.accept(wrong.getMessage() + ", so it denies everything");
+            problems.accept(wrong.getMessage() + "; denying all requests");
             return REFUSING;
         }
     }
@@ -121,9 +121,9 @@ public final class Policy {
         String version = document.getFieldsOrDefault("Version", Value.getDefaultInstance()).getStringValue();
         if (!VERSIONS.contains(version)) throw new IllegalArgumentException("Version must be 2012-10-17, got \"" + version + "\"");
         Value statements = document.getFieldsMap().get("Statement");
-        if (statements == null) throw new IllegalArgumentException("there is no Statement");
+        if (statements == null) throw new IllegalArgumentException("Statement is missing");
         List<Value> all = JsonValues.list(statements);
-        if (all.isEmpty()) throw new IllegalArgumentException("there is no Statement");
+        if (all.isEmpty()) throw new IllegalArgumentException("Statement is empty");
         List<Statement> read = new ArrayList<>();
         for (int i = 0; i < all.size(); i++) Statement.of(all.get(i), i + 1, kind, unknown).ifPresent(read::add);
         Policy policy = new Policy("", read);
@@ -185,14 +185,14 @@ public final class Policy {
         for (Statement statement : statements) {
             // It would allow everything to whoever is not named, strangers too.
             if (statement.allows() && statement.principals().isExcluded()) {
-                throw new IllegalArgumentException("NotPrincipal can only be used with the Effect Deny");
+                throw new IllegalArgumentException("NotPrincipal can only be used with Effect Deny");
             }
             for (String action : statement.actions().patterns()) known.require(action, statement, resource);
             for (String pattern : statement.resources().patterns()) {
                 // A pattern may match more, because the policy is asked for this resource alone.
                 boolean isInside = pattern.startsWith(resource + "/")
                         || Wildcards.matches(pattern, resource) || Wildcards.matches(pattern, resource + "/");
-                if (!isInside) throw new IllegalArgumentException("the resource " + pattern + " is not in " + resource);
+                if (!isInside) throw new IllegalArgumentException("resource " + pattern + " is not in " + resource);
             }
         }
         requirePossible();
@@ -206,8 +206,7 @@ public final class Policy {
                     throw new IllegalArgumentException("the condition on " + condition.key() + " has an unknown operator");
                 }
                 if (!condition.hasPossibleValues()) {
-                    throw new IllegalArgumentException("the condition on " + condition.key() + " has a value that its operator cannot"
-                            + " read: " + String.join(", ", condition.values()));
+                    throw new IllegalArgumentException("the condition on " + condition.key() + " has a value that is invalid for its operator: " + String.join(", ", condition.values()));
                 }
             }
         }
@@ -218,7 +217,7 @@ public final class Policy {
         Set<String> names = new HashSet<>();
         for (Statement statement : statements) {
             if (statement.sid().isEmpty() || names.add(statement.sid())) continue;
-            throw new IllegalArgumentException("two statements have the Sid " + statement.sid());
+            throw new IllegalArgumentException("duplicate Sid " + statement.sid());
         }
     }
 

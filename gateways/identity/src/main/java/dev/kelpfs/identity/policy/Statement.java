@@ -37,7 +37,7 @@ record Statement(
      * @throws IllegalArgumentException if a part is missing or wrong
      */
     static Optional<Statement> of(Value value, int number, Policy.Kind kind, Consumer<String> unknown) {
-        if (!value.hasStructValue()) throw new IllegalArgumentException("a statement is a JSON object");
+        if (!value.hasStructValue()) throw new IllegalArgumentException("a statement must be a JSON object");
         Struct fields = value.getStructValue();
         // Without a condition that is misspelt, a statement would hold for everybody.
         boolean isKnown = JsonValues.hasOnly(fields, MEMBERS, unknown);
@@ -46,10 +46,10 @@ record Statement(
             throw new IllegalArgumentException("Effect must be Allow or Deny, got \"" + effect + "\"");
         }
         if (kind == Policy.Kind.IDENTITY && (has(fields, "Principal") || has(fields, "NotPrincipal"))) {
-            throw new IllegalArgumentException("the policy of an identity has no Principal; it is about those it is attached to");
+            throw new IllegalArgumentException("an identity policy must not have a Principal; it applies to the identities it is attached to");
         }
         if (kind == Policy.Kind.TRUST && (has(fields, "Resource") || has(fields, "NotResource"))) {
-            throw new IllegalArgumentException("the trust policy of a role has no Resource; it is about that role");
+            throw new IllegalArgumentException("a trust policy must not have a Resource; it applies to its own role");
         }
         String sid = fields.getFieldsOrDefault("Sid", Value.getDefaultInstance()).getStringValue();
         Statement statement = new Statement(
@@ -72,13 +72,13 @@ record Statement(
     private static Names names(Struct fields, String name) {
         Value plain = fields.getFieldsMap().get(name);
         Value excluded = fields.getFieldsMap().get("Not" + name);
-        if ((plain == null) == (excluded == null)) throw new IllegalArgumentException("a statement has either " + name + " or Not" + name);
+        if ((plain == null) == (excluded == null)) throw new IllegalArgumentException("a statement must have exactly one of " + name + " and Not" + name);
         Value given = plain == null ? excluded : plain;
         List<String> patterns = new ArrayList<>();
         // Principals may be grouped by kind: {"AWS": [...], "CanonicalUser": [...]}.
         if (given.hasStructValue()) given.getStructValue().getFieldsMap().values().forEach(kind -> patterns.addAll(JsonValues.texts(kind)));
         else patterns.addAll(JsonValues.texts(given));
-        if (patterns.isEmpty()) throw new IllegalArgumentException(name + " names nothing");
+        if (patterns.isEmpty()) throw new IllegalArgumentException(name + " must not be empty");
         return new Names(patterns, plain == null);
     }
 
@@ -86,7 +86,7 @@ record Statement(
         List<Condition> conditions = new ArrayList<>();
         for (Map.Entry<String, Value> operator : operators.getFieldsMap().entrySet()) {
             if (!operator.getValue().hasStructValue()) {
-                throw new IllegalArgumentException("the condition " + operator.getKey() + " has no keys");
+                throw new IllegalArgumentException("condition " + operator.getKey() + " has no keys");
             }
             operator.getValue().getStructValue().getFieldsMap().forEach(
                     (key, values) -> conditions.add(Condition.of(operator.getKey(), key, JsonValues.texts(values))));

@@ -20,7 +20,7 @@ public record CallParameters(Map<String, String> parameters) {
 
     public CallParameters {
         if (parameters.size() > MOST_PARAMETERS) {
-            throw IamError.VALIDATION_ERROR.failure("a call has at most " + MOST_PARAMETERS + " parameters, got " + parameters.size());
+            throw IamError.VALIDATION_ERROR.failure("a call can have at most " + MOST_PARAMETERS + " parameters, got " + parameters.size());
         }
         parameters = Map.copyOf(parameters);
     }
@@ -54,8 +54,7 @@ public record CallParameters(Map<String, String> parameters) {
         // Records are files with these names.
         boolean isPossible = value.length() <= mostCharacters && NAME.matcher(value).matches() && !value.startsWith(".");
         if (isPossible) return value;
-        throw IamError.VALIDATION_ERROR.failure(parameter + " must have 1 to " + mostCharacters
-                + " letters, digits or characters of _+=,.@- and no dot at its beginning, got \"" + value + "\"");
+        throw IamError.VALIDATION_ERROR.failure(parameter + " must consist of 1 to " + mostCharacters + " letters, digits or _+=,.@- characters and must not start with a dot, got \"" + value + "\"");
     }
 
     /** A path, {@code /} if there is none. */

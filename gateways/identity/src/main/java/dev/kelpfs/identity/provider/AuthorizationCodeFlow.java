@@ -98,7 +98,7 @@ public final class AuthorizationCodeFlow {
         Login login = ask(client, fields);
         // Else a token of another login could be slipped in.
         if (login.claims.texts("nonce").equals(List.of(attempt.nonce()))) return login;
-        throw invalid("it belongs to another login");
+        throw invalid("it was issued for a different login");
     }
 
     /** Asks the provider again, without the browser. Throws as {@link #finish} does. */
@@ -124,16 +124,16 @@ public final class AuthorizationCodeFlow {
         WebRequests.Answer answer = WebRequests.send(request.POST(BodyPublishers.ofString(form(fields))));
         // It says nothing about the user, so that nobody is logged out by it.
         boolean isBusy = answer.status() >= 500 || answer.status() == TOO_MANY_REQUESTS;
-        if (isBusy) throw new IOException(site.tokens() + " answered with status " + answer.status());
+        if (isBusy) throw new IOException(site.tokens() + " returned status " + answer.status());
         try {
             Map<String, Object> said = JSONObjectUtils.parse(answer.body());
             if (answer.status() != 200) {
-                throw new TokenException(TokenProblem.INVALID, "the provider refused: " + said.get("error") + Optional.ofNullable(
+                throw new TokenException(TokenProblem.INVALID, "the provider rejected the request: " + said.get("error") + Optional.ofNullable(
                         said.get("error_description")).map(reason -> " (" + reason + ")").orElse(""));
             }
             return checked(client, text(said, "id_token"), text(said, "refresh_token"));
         } catch (ParseException unreadable) {
-            throw new IOException(site.tokens() + " answered with status " + answer.status() + " and no JSON", unreadable);
+            throw new IOException(site.tokens() + " returned status " + answer.status() + " with a non-JSON body", unreadable);
         }
     }
 
@@ -146,13 +146,13 @@ public final class AuthorizationCodeFlow {
         Claims claims = tokens.check(token, issuer -> Optional.of(provider).filter(known -> known.issuer().equals(issuer)));
         List<String> party = claims.texts("azp");
         if (!claims.audience().contains(client.id) || (!party.isEmpty() && !party.equals(List.of(client.id)))) {
-            throw invalid("it is for " + claims.audience() + " and was asked for by " + party + ", expected " + client.id);
+            throw invalid("audience is " + claims.audience() + " and authorized party is " + party + ", expected " + client.id);
         }
         Instant expires = claims.claims().get("exp") instanceof Date time ? time.toInstant() : Instant.EPOCH;
         return new Login(token, claims, expires, renewal);
     }
 
     private static TokenException invalid(String reason) {
-        return new TokenException(TokenProblem.INVALID, "the token is not valid: " + reason);
+        return new TokenException(TokenProblem.INVALID, "invalid token: " + reason);
     }
 }

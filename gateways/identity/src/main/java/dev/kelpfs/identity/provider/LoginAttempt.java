@@ -43,7 +43,7 @@ public record LoginAttempt(String secret, URI back) {
         try {
             return MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8));
         } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("each Java has SHA-256", impossible);
+            throw new IllegalStateException("every JVM must support SHA-256", impossible);
         }
     }
 

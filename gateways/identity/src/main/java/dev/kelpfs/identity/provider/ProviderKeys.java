@@ -51,7 +51,7 @@ final class ProviderKeys {
             });
         }
         if (found.keys.isEmpty()) {
-            throw new TokenException(TokenProblem.NO_KEYS, "the keys of " + provider.issuer() + " cannot be had now; the log says why");
+            throw new TokenException(TokenProblem.NO_KEYS, "the keys of " + provider.issuer() + " are currently unavailable; see the server log");
         }
         return matching(found, keyId);
     }
@@ -70,8 +70,8 @@ final class ProviderKeys {
             URI keys = provider.keys().isPresent() ? provider.keys().get() : discover(provider);
             return new Known(JWKSet.parse(documents.get(keys)).getKeys(), now, now);
         } catch (IOException | ParseException | IllegalArgumentException failed) {
-            LOG.warn("the keys of the identity provider {} cannot be read{}: {}", provider.issuer(),
-                    old.keys.isEmpty() ? "" : ", so the old ones are still used", failed.getMessage());
+            LOG.warn("cannot fetch the keys of identity provider {}{}: {}", provider.issuer(),
+                    old.keys.isEmpty() ? "" : " (using cached keys)", failed.getMessage());
             return new Known(old.keys, old.fetched, now);
         }
     }

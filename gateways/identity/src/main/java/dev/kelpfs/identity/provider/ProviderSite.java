@@ -30,18 +30,18 @@ record ProviderSite(URI login, URI tokens, boolean takesBasic) {
         try {
             Map<String, Object> said = JSONObjectUtils.parse(documents.get(configuration));
             String name = JSONObjectUtils.getString(said, "issuer");
-            if (!issuer.equals(name)) throw new IOException(configuration + " is of the issuer " + name + ", not of " + issuer);
+            if (!issuer.equals(name)) throw new IOException(configuration + " belongs to issuer " + name + ", expected " + issuer);
             List<String> ways = JSONObjectUtils.getStringList(said, "token_endpoint_auth_methods_supported");
             return new ProviderSite(web(JSONObjectUtils.getString(said, "authorization_endpoint")),
                     asked(configuration, JSONObjectUtils.getString(said, "token_endpoint")), ways == null || ways.contains(BASIC));
         } catch (ParseException | IllegalArgumentException unreadable) {
-            throw new IOException(configuration + " cannot be read: " + unreadable.getMessage(), unreadable);
+            throw new IOException("cannot parse " + configuration + ": " + unreadable.getMessage(), unreadable);
         }
     }
 
     private static URI web(String url) throws IOException {
         if (url != null && url.matches("https?://.+")) return URI.create(url);
-        throw new IOException("the provider must name a URL that begins with https://, got " + url);
+        throw new IOException("the provider must advertise a URL that starts with https://, got " + url);
     }
 
     /**
@@ -53,6 +53,6 @@ record ProviderSite(URI login, URI tokens, boolean takesBasic) {
     static URI asked(URI configuration, String url) throws IOException {
         URI found = web(url);
         if (found.getRawQuery() == null || Objects.equals(found.getRawAuthority(), configuration.getRawAuthority())) return found;
-        throw new IOException("the provider names a URL at another host that has a query, which is not asked for: " + found);
+        throw new IOException("the provider advertises a URL with a query string on a different host, which is not allowed: " + found);
     }
 }

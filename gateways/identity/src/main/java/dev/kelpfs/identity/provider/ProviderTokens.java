@@ -70,23 +70,23 @@ public final class ProviderTokens {
             // Says only whose key has to fit; everything else is read after the signature was checked.
             String issuer = Optional.ofNullable(signed.getJWTClaimsSet().getIssuer()).orElse("");
             IdentityProvider provider = providers.apply(issuer).orElseThrow(
-                    () -> invalid("the issuer " + issuer + " is not registered here as a provider"));
-            if (!isSigned(signed, provider)) throw invalid("the signature is not that of " + issuer);
+                    () -> invalid("issuer " + issuer + " is not a registered provider"));
+            if (!isSigned(signed, provider)) throw invalid("the signature does not match any key of " + issuer);
             return checked(signed.getJWTClaimsSet(), provider);
         } catch (ParseException unreadable) {
-            throw invalid("it cannot be read: " + unreadable.getMessage());
+            throw invalid("malformed JWT: " + unreadable.getMessage());
         }
     }
 
     private static TokenException invalid(String reason) {
-        return new TokenException(TokenProblem.INVALID, "the token is not valid: " + reason);
+        return new TokenException(TokenProblem.INVALID, "invalid token: " + reason);
     }
 
     private boolean isSigned(SignedJWT signed, IdentityProvider provider) throws TokenException {
         JWSHeader header = signed.getHeader();
         boolean isOfRsa = OF_RSA.contains(header.getAlgorithm());
         if (!isOfRsa && !OF_CURVES.contains(header.getAlgorithm())) {
-            throw invalid("it is signed by " + header.getAlgorithm() + ", expected RS256 to RS512 or ES256 to ES512");
+            throw invalid("unsupported signature algorithm " + header.getAlgorithm() + ", expected RS256 to RS512 or ES256 to ES512");
         }
         for (JWK key : keys.of(provider, Optional.ofNullable(header.getKeyID()).orElse(""))) {
             if (KeyUse.ENCRYPTION.equals(key.getKeyUse())) continue;
@@ -107,18 +107,18 @@ public final class ProviderTokens {
     private Claims checked(JWTClaimsSet claims, IdentityProvider provider) throws TokenException {
         Instant now = clock.instant();
         Date expires = claims.getExpirationTime();
-        if (expires == null) throw invalid("it has no time at which it expires");
+        if (expires == null) throw invalid("it has no expiration time");
         if (!now.isBefore(expires.toInstant().plus(TOLERANCE))) {
             throw new TokenException(TokenProblem.EXPIRED, "the token expired at " + expires.toInstant());
         }
         Date begins = claims.getNotBeforeTime();
-        if (begins != null && now.isBefore(begins.toInstant().minus(TOLERANCE))) throw invalid("it begins at " + begins.toInstant());
+        if (begins != null && now.isBefore(begins.toInstant().minus(TOLERANCE))) throw invalid("it is not valid before " + begins.toInstant());
         String subject = Optional.ofNullable(claims.getSubject()).orElse("");
         if (subject.isEmpty()) throw invalid("it has no subject");
         List<String> programs = new ArrayList<>(claims.getAudience());
         if (claims.getClaim("azp") instanceof String program) programs.add(program);
         if (!provider.clients().isEmpty() && programs.stream().noneMatch(provider.clients()::contains)) {
-            throw invalid("it is for " + programs + ", and the provider is registered for " + provider.clients());
+            throw invalid("it was issued for " + programs + ", but the provider is registered for " + provider.clients());
         }
         return new Claims(provider, subject, claims.getAudience(), claims.getClaims());
     }

@@ -13,7 +13,7 @@ public interface WebDocuments {
     static WebDocuments online() {
         return url -> {
             WebRequests.Answer answer = WebRequests.send(HttpRequest.newBuilder(url));
-            if (answer.status() != 200) throw new IOException(url + " answered with status " + answer.status());
+            if (answer.status() != 200) throw new IOException(url + " returned status " + answer.status());
             return answer.body();
         };
     }

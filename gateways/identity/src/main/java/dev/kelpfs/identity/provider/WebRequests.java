@@ -25,15 +25,15 @@ final class WebRequests {
             HttpResponse<InputStream> response = client.send(request, BodyHandlers.ofInputStream());
             try (InputStream body = response.body()) {
                 byte[] bytes = body.readNBytes(MOST_BYTES + 1);
-                if (bytes.length > MOST_BYTES) throw new IOException(request.uri() + " has more than " + MOST_BYTES + " bytes");
+                if (bytes.length > MOST_BYTES) throw new IOException("response from " + request.uri() + " exceeds " + MOST_BYTES + " bytes");
                 return new Answer(response.statusCode(), new String(bytes, StandardCharsets.UTF_8));
             }
         } catch (IOException failed) {
             // Java names no reason if nobody listens there.
-            throw failed.getMessage() == null ? new IOException(request.uri() + " does not answer", failed) : failed;
+            throw failed.getMessage() == null ? new IOException(request.uri() + " is unreachable", failed) : failed;
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while asking " + request.uri());
+            throw new InterruptedIOException("interrupted while requesting " + request.uri());
         }
     }
 }

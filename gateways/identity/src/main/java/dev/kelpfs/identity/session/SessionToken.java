@@ -71,7 +71,7 @@ public final class SessionToken {
             mac.init(new SecretKeySpec(new byte[1], ALGORITHM));
             return mac;
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("every JVM has " + ALGORITHM, impossible);
+            throw new IllegalStateException("every JVM must support " + ALGORITHM, impossible);
         }
     }
 
@@ -83,7 +83,7 @@ public final class SessionToken {
             mac.update((purpose + "\n").getBytes(StandardCharsets.UTF_8));
             return mac.doFinal(content);
         } catch (GeneralSecurityException | CloneNotSupportedException impossible) {
-            throw new IllegalStateException("every JVM has " + ALGORITHM, impossible);
+            throw new IllegalStateException("every JVM must support " + ALGORITHM, impossible);
         }
     }
 }

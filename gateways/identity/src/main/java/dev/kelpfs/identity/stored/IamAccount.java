@@ -48,7 +48,7 @@ public record IamAccount(String separate, String number) {
     /** @param records that it has of a kind @throws dev.kelpfs.identity.protocol.IamException LimitExceeded if there can be no more */
     public void requireRoom(String kind, int records) {
         if (separate.isEmpty() || records < MOST_RECORDS) return;
-        throw IamError.LIMIT_EXCEEDED.failure("an account has at most " + MOST_RECORDS + " records of the kind " + kind);
+        throw IamError.LIMIT_EXCEEDED.failure("an account can have at most " + MOST_RECORDS + " " + kind + " records");
     }
 
     /** The name of a record among those of all accounts. */

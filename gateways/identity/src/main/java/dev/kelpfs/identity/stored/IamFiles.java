@@ -98,7 +98,7 @@ public final class IamFiles {
     }
 
     private static IamException missing(RecordKind<?> kind, String name) {
-        return IamError.NO_SUCH_ENTITY.failure("there is no " + kind.word() + " " + name);
+        return IamError.NO_SUCH_ENTITY.failure(kind.word() + " " + name + " does not exist");
     }
 
     /**
@@ -132,7 +132,7 @@ public final class IamFiles {
             return details.toBuilder().setPath(details.getPath().isEmpty() ? "/" : details.getPath())
                     .setCreated(details.getCreated() == 0 ? file.getAttributes().getCrtime() : details.getCreated()).build();
         } catch (InvalidProtocolBufferException damaged) {
-            throw new IOException("the attribute " + DETAILS + " of /etc/iam/…/" + file.getName() + " is damaged", damaged);
+            throw new IOException("attribute " + DETAILS + " of /etc/iam/…/" + file.getName() + " is corrupt", damaged);
         }
     }
 
@@ -176,7 +176,7 @@ public final class IamFiles {
                 account.requireRoom(kind.word(), all.size());
                 return;
             }
-            throw IamError.ENTITY_ALREADY_EXISTS.failure("there is a " + kind.word() + " " + (exists ? name : other.get()) + " already");
+            throw IamError.ENTITY_ALREADY_EXISTS.failure(kind.word() + " " + (exists ? name : other.get()) + " already exists");
         }
 
         public <M extends Message> void put(RecordKind<M> kind, StoredRecord<M> changed) throws IOException {

@@ -95,7 +95,7 @@ record IdentityRecords(FileTree files) {
 
     private static void add(S3ApiConfiguration.Builder all, String name, String document) {
         all.addPoliciesBuilder().setName(name).setContent(document);
-        Policy.storedOfIdentity(document, problem -> LOG.error("the policy {} of users is not understood: {}", name, problem));
+        Policy.storedOfIdentity(document, problem -> LOG.error("cannot parse user policy {}: {}", name, problem));
     }
 
     /** Attaches policies that have no file of their own. Their names here have a slash, which those of others cannot have. */
@@ -104,7 +104,7 @@ record IdentityRecords(FileTree files) {
         try {
             JsonFormat.parser().merge(json, file);
         } catch (InvalidProtocolBufferException damaged) {
-            throw new IOException(INLINE + " is no JSON: " + damaged.getMessage(), damaged);
+            throw new IOException(INLINE + " is not valid JSON: " + damaged.getMessage(), damaged);
         }
         fields(file.getFieldsMap(), "policies").forEach((name, document) -> {
             boolean isKnown = all.getPoliciesList().stream().anyMatch(policy -> policy.getName().equals(name));
@@ -128,7 +128,7 @@ record IdentityRecords(FileTree files) {
         try {
             return JsonFormat.printer().print(document);
         } catch (InvalidProtocolBufferException impossible) {
-            throw new IllegalStateException("what was read as JSON can be written", impossible);
+            throw new IllegalStateException("cannot serialize parsed JSON", impossible);
         }
     }
 
@@ -150,7 +150,7 @@ record IdentityRecords(FileTree files) {
             JsonFormat.parser().ignoringUnknownFields().merge(IamFiles.text(files, file), record);
         } catch (InvalidProtocolBufferException wrong) {
             record.clear();
-            LOG.error("{} is not valid and is ignored: {}", directory.child(file.getName()), wrong.getMessage());
+            LOG.error("ignoring invalid file {}: {}", directory.child(file.getName()), wrong.getMessage());
         }
     }
 }

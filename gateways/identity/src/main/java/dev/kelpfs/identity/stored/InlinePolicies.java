@@ -67,14 +67,12 @@ public enum InlinePolicies {
                 .filter(each -> AccountName.of(each.getKey()).account().equals(account))
                 .mapToInt(each -> json(each.getValue()).length()).sum();
         if (ofAccount > MOST_BYTES_OF_ACCOUNT) {
-            throw IamError.LIMIT_EXCEEDED.failure("the inline policies of the account have more than " + MOST_BYTES_OF_ACCOUNT
-                    + " bytes together; make managed policies and attach them");
+            throw IamError.LIMIT_EXCEEDED.failure("the account's inline policies exceed " + MOST_BYTES_OF_ACCOUNT + " bytes in total; create and attach managed policies instead");
         }
         String text = json(Value.newBuilder().setStructValue(file.toBuilder()
                 .putFields(member, Value.newBuilder().setStructValue(holders).build())).build());
         if (text.length() > MOST_BYTES) {
-            throw IamError.LIMIT_EXCEEDED.failure("the inline policies of all users and groups have more than " + MOST_BYTES
-                    + " bytes together; make managed policies and attach them");
+            throw IamError.LIMIT_EXCEEDED.failure("the inline policies of all users and groups exceed " + MOST_BYTES + " bytes in total; create and attach managed policies instead");
         }
         transaction.put(IdentityRecords.INLINE, text);
     }
@@ -90,7 +88,7 @@ public enum InlinePolicies {
             JsonFormat.parser().merge(json, parsed);
             return parsed.build();
         } catch (InvalidProtocolBufferException wrong) {
-            throw new IllegalStateException(IdentityRecords.INLINE + " or a policy is no JSON: " + wrong.getMessage(), wrong);
+            throw new IllegalStateException(IdentityRecords.INLINE + " or a policy is not valid JSON: " + wrong.getMessage(), wrong);
         }
     }
 
@@ -98,7 +96,7 @@ public enum InlinePolicies {
         try {
             return JsonFormat.printer().omittingInsignificantWhitespace().print(value);
         } catch (InvalidProtocolBufferException impossible) {
-            throw new IllegalStateException("what was read as JSON can be written", impossible);
+            throw new IllegalStateException("cannot serialize parsed JSON", impossible);
         }
     }
 

@@ -82,7 +82,7 @@ public final class KeyUses {
         try {
             JsonFormat.parser().ignoringUnknownFields().merge(json, all);
         } catch (InvalidProtocolBufferException damaged) {
-            LOG.warn("a file in {} is not valid and is ignored: {}", DIRECTORY, damaged.getMessage());
+            LOG.warn("ignoring an invalid file in {}: {}", DIRECTORY, damaged.getMessage());
         }
         return all.build();
     }
@@ -94,7 +94,7 @@ public final class KeyUses {
      */
     public Closeable keep(String gateway, Ticker ticker) {
         EntryPath file = DIRECTORY.child(gateway.replace('/', '_') + RecordKind.END);
-        PeriodicTask writer = new PeriodicTask("writing the uses of access keys", Thread.ofVirtual().name("kelp-key-uses").factory(),
+        PeriodicTask writer = new PeriodicTask("saving access key usage", Thread.ofVirtual().name("kelp-key-uses").factory(),
                 ticker, PAUSE, () -> write(file)).start();
         return () -> {
             writer.close();
@@ -111,7 +111,7 @@ public final class KeyUses {
         try {
             write(path);
         } catch (IOException away) {
-            LOG.warn("the uses of access keys in the last minute are lost: {}", away.getMessage());
+            LOG.warn("failed to save the last minute of access key usage: {}", away.getMessage());
         }
     }
 

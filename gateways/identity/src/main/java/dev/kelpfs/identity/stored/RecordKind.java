@@ -62,7 +62,7 @@ public final class RecordKind<M extends Message> {
         try {
             return JsonFormat.printer().preservingProtoFieldNames().print(record);
         } catch (InvalidProtocolBufferException impossible) {
-            throw new IllegalStateException("a record can always be written as JSON", impossible);
+            throw new IllegalStateException("cannot serialize a record as JSON", impossible);
         }
     }
 
@@ -88,7 +88,7 @@ public final class RecordKind<M extends Message> {
         try {
             return parser.apply(name, text);
         } catch (IllegalArgumentException damaged) {
-            throw new IOException(path(name) + " is not valid: " + damaged.getMessage(), damaged);
+            throw new IOException(path(name) + " is invalid: " + damaged.getMessage(), damaged);
         }
     }
 

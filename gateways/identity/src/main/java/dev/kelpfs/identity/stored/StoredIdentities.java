@@ -156,21 +156,21 @@ public final class StoredIdentities implements Supplier<Identities> {
     public KeyHolder holderOf(String accessKeyId, String token) {
         if (token.isEmpty()) {
             return orReloaded(accessKeyId, () -> get().holderOf(accessKeyId))
-                    .orElseThrow(() -> IamError.INVALID_CLIENT_TOKEN_ID.failure("there is no access key " + accessKeyId));
+                    .orElseThrow(() -> IamError.INVALID_CLIENT_TOKEN_ID.failure("access key " + accessKeyId + " does not exist"));
         }
         State now = state;
         Seen seen = now.sessions.get(token);
         if (seen == null) {
             seen = orReloaded(token, () -> seen(token)).orElseThrow(() -> IamError.INVALID_TOKEN.failure(
-                    "the session token is not valid: it was changed, or its role, its user or the key that asked for it is gone"));
+                    "invalid session token: it was modified, or its role, its user or the key that" + " requested it no longer exists"));
             if (now.sessions.size() >= MOST_SESSIONS) now.sessions.clear();
             now.sessions.put(token, seen);
         }
         if (clock.instant().getEpochSecond() >= seen.expires) {
-            throw IamError.EXPIRED_TOKEN.failure("the session ended at " + Instant.ofEpochSecond(seen.expires) + "; ask for a new one");
+            throw IamError.EXPIRED_TOKEN.failure("the session expired at " + Instant.ofEpochSecond(seen.expires) + "; request a new one");
         }
         if (seen.holder.key().id().equals(accessKeyId)) return seen.holder;
-        throw IamError.INVALID_TOKEN.failure("the session token belongs to another access key than " + accessKeyId);
+        throw IamError.INVALID_TOKEN.failure("the session token does not belong to access key " + accessKeyId);
     }
 
     private Optional<Seen> seen(String token) {
@@ -239,7 +239,7 @@ public final class StoredIdentities implements Supplier<Identities> {
         try {
             load();
         } catch (IOException | IllegalArgumentException failed) {
-            LOG.error("the identities in /etc/iam cannot be read, so the old ones are still used: {}", failed.getMessage());
+            LOG.error("cannot reload identities from /etc/iam; keeping the previous ones: {}", failed.getMessage());
         }
     }
 
@@ -256,7 +256,7 @@ public final class StoredIdentities implements Supplier<Identities> {
         try {
             load();
         } catch (IOException failed) {
-            throw new UncheckedIOException("the identities in /etc/iam cannot be read", failed);
+            throw new UncheckedIOException("cannot read identities from /etc/iam", failed);
         }
     }
 

@@ -62,7 +62,7 @@ class PolicyTest {
         assertThat(decide(policy, ANNA, "s3:getobject", "b/1", Map.of())).isEqualTo(Decision.ALLOW);
         assertThat(decide(policy, List.of("arn:aws:iam::000000000000:user/anna2"), "s3:GetObject", "b/1", Map.of()))
                 .isEqualTo(Decision.NONE);
-        assertThat(decide(policy, List.of("*"), "s3:GetObject", "b/1", Map.of())).as("without a signature").isEqualTo(Decision.NONE);
+        assertThat(decide(policy, List.of("*"), "s3:GetObject", "b/1", Map.of())).as("anonymous request").isEqualTo(Decision.NONE);
     }
 
     @ParameterizedTest
@@ -174,6 +174,6 @@ class PolicyTest {
         assertThat(Policy.parse(policy(statement("Allow", "s3:GetObject", "b/*", ""))).isPublic()).isTrue();
         assertThat(Policy.parse(policy(statement("Deny", "s3:GetObject", "b/*", ""))).isPublic()).isFalse();
         assertThat(Policy.parse(policy(statement("Allow", "s3:GetObject", "b/*", "").replace("Principal", "NotPrincipal"))).isPublic())
-                .as("for all but some").isTrue();
+                .as("NotPrincipal is public").isTrue();
     }
 }

@@ -69,11 +69,11 @@ class SecondOpinionTest {
             PolicyRequest request = new PolicyRequest(
                     asked.principals(), asked.action(), asked.resource(), key -> asked.keys().getOrDefault(key, List.of()));
             Decision decision = Policy.parse(text).decide(request);
-            assertThat(decision).as("%s of %s", asked, text).isEqualTo(literal.decide(asked));
+            assertThat(decision).as("%s against %s", asked, text).isEqualTo(literal.decide(asked));
             // The same rules in a policy each. The second answer comes from what the first one left.
             PolicySet set = new PolicySet(
                     literal.rules().stream().map(rule -> Policy.parse(json(new LiteralPolicy(List.of(rule))))).toList());
-            assertThat(List.of(set.decide(request), set.decide(request))).as("%s of %s", asked, text).containsOnly(decision);
+            assertThat(List.of(set.decide(request), set.decide(request))).as("%s against %s", asked, text).containsOnly(decision);
             decisions.merge(decision, 1L, Long::sum);
         });
         System.out.println("SecondOpinionTest: " + decisions);

@@ -30,7 +30,7 @@ class ProviderTokensTest {
 
     private final ProviderTokens tokens = new ProviderTokens(url -> {
         asked.add(url.getPath());
-        if (keys.isEmpty()) throw new IOException("away");
+        if (keys.isEmpty()) throw new IOException("unreachable");
         return url.getPath().equals("/.well-known/openid-configuration") ? "{\"jwks_uri\": \"" + keysAt + "\"}" : keys.get();
     }, () -> now);
 
@@ -61,7 +61,7 @@ class ProviderTokensTest {
         assertThat(asked).containsExactly("/.well-known/openid-configuration");
         now = now.plusSeconds(11);
         keysAt = "https://id.example.com/keys?policy=sign-in";
-        assertThat(outcome(key)).as("its own").isEqualTo("anna");
+        assertThat(outcome(key)).as("the provider's own host").isEqualTo("anna");
     }
 
     @Test
@@ -70,7 +70,7 @@ class ProviderTokensTest {
         ECKey second = key("2");
         assertThat(outcome(first)).isEqualTo("NO_KEYS");
         keys = Optional.of(new JWKSet(first).toString());
-        assertThat(outcome(first)).as("too soon to ask again").isEqualTo("NO_KEYS");
+        assertThat(outcome(first)).as("too soon to fetch again").isEqualTo("NO_KEYS");
         now = now.plusSeconds(11);
         assertThat(outcome(first)).isEqualTo("anna");
 
@@ -83,6 +83,6 @@ class ProviderTokensTest {
 
         keys = Optional.empty();
         now = now.plusSeconds(7200);
-        assertThat(List.of(outcome(first), outcome(second))).as("while the provider is away").containsExactly("anna", "anna");
+        assertThat(List.of(outcome(first), outcome(second))).as("while the provider is down").containsExactly("anna", "anna");
     }
 }

@@ -32,14 +32,14 @@ final class Block {
 
     /** Counts one holder more. @throws IllegalStateException if there is none: the space may have other content */
     Block hold() {
-        if (holders.getAndUpdate(now -> now == 0 ? 0 : now + 1) == 0) throw new IllegalStateException("nobody holds this block any more");
+        if (holders.getAndUpdate(now -> now == 0 ? 0 : now + 1) == 0) throw new IllegalStateException("block has already been released");
         return this;
     }
 
     /** Called once by each holder. */
     void release() {
         int left = holders.decrementAndGet();
-        if (left < 0) throw new IllegalStateException("a block was released once too often");
+        if (left < 0) throw new IllegalStateException("block released too many times");
         if (left == 0) memory.giveBack(space);
     }
 

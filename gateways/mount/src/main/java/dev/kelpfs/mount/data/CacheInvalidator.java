@@ -67,9 +67,9 @@ public final class CacheInvalidator implements AutoCloseable {
                     position = Math.max(position, next.get().getTsNs());
                 }
             } catch (FilerException failed) {
-                if (!isClosed) LOG.warn("changes of others are seen after a second, until the filer answers: {}", failed.getMessage());
+                if (!isClosed) LOG.warn("change subscription lost; caching for one second only until the filer is reachable: {}", failed.getMessage());
             } catch (IOException | RuntimeException failed) {
-                LOG.error("a change of others could not be applied; the stream starts anew", failed);
+                LOG.error("failed to apply a remote change; restarting the subscription", failed);
             }
             mount.freshness().follow(false);
             if (isClosed || !pause()) return;

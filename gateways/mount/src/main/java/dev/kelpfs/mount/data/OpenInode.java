@@ -463,7 +463,7 @@ public final class OpenInode {
     public long seek(long offset, boolean data) throws IOException {
         if (hasChanges()) commit(false);
         return locked(() -> {
-            if (offset >= size) throw new ErrnoException(Errno.ENXIO, "behind the end of the file");
+            if (offset >= size) throw new ErrnoException(Errno.ENXIO, "offset is past the end of the file");
             return SparseParts.next(stored(), size, offset, data);
         });
     }

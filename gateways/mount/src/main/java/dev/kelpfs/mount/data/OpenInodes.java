@@ -161,14 +161,12 @@ public final class OpenInodes {
      */
     public void requireStorable() throws IOException {
         if (unstored.isWaiting()) {
-            throw new IOException("the cluster has not taken yet what waits in " + unstored.directory()
-                    + "; new content is refused until it does");
+            throw new IOException("writes saved in " + unstored.directory() + " have not been committed to the cluster yet; rejecting new writes until they are");
         }
         synchronized (files) {
             for (Opened opened : files.values()) {
                 if (!opened.isUnstored) continue;
-                throw new IOException("the cluster has not taken " + mount.nodes().path(opened.node).orElse("a file")
-                        + " yet; new content is refused until it does");
+                throw new IOException(mount.nodes().path(opened.node).orElse("a file") + " has not been committed to the cluster yet; rejecting new writes until it is");
             }
         }
     }
@@ -215,7 +213,7 @@ public final class OpenInodes {
             // Before it can be opened anew, so that nobody sees the old content.
             flush(node);
         } catch (IOException failed) {
-            LOG.debug("a file was closed without its content", failed);
+            LOG.debug("failed to commit a file's content on close", failed);
         }
         synchronized (files) {
             opened.isClosed = true;
@@ -245,13 +243,13 @@ public final class OpenInodes {
             try {
                 store(opened);
             } catch (IOException failed) {
-                LOG.debug("a file was closed without its last change", failed);
+                LOG.debug("failed to commit the last change to a closed file", failed);
             }
         }
         try {
             dropData(opened.node, opened.file);
         } catch (IOException failed) {
-            LOG.debug("data that no file has any more stays in the cluster", failed);
+            LOG.debug("failed to delete unreferenced data from the cluster", failed);
         } finally {
             mount.nodes().forget(opened.node.id(), 1);
         }
@@ -271,7 +269,7 @@ public final class OpenInodes {
             Optional<String> path = mount.nodes().path(opened.node);
             if (Failures.errno(failed) == Errno.EIO && path.isPresent()) {
                 unstored.keep(opened.file.storedStamp(), opened.file.unstored(path.get()));
-                LOG.error("{} could not be stored. What was written waits in {}, and is tried again all the time, also after a restart",
+                LOG.error("failed to commit {}; the writes are saved in {} and will be retried continuously, even" + " after a restart",
                         path.get(), unstored.directory());
                 synchronized (files) {
                     opened.isUnstored = true;
@@ -291,13 +289,13 @@ public final class OpenInodes {
             try {
                 opened.file.commit(false);
                 unstored.remove(opened.node.attributes().inode());
-                LOG.info("{} is stored now", mount.nodes().path(opened.node).orElse("a file that was deleted"));
+                LOG.info("committed {} after retrying", mount.nodes().path(opened.node).orElse("a deleted file"));
                 synchronized (files) {
                     opened.isUnstored = false;
                 }
                 end(opened);
             } catch (IOException failed) {
-                LOG.debug("a file is still not stored: {}", failed.getMessage());
+                LOG.debug("commit retry failed: {}", failed.getMessage());
             }
         }
     }
@@ -312,7 +310,7 @@ public final class OpenInodes {
             try {
                 if (!opened.isUnstored) store(opened);
             } catch (IOException failed) {
-                LOG.error("what was written to a file could not be stored", failed);
+                LOG.error("failed to commit a file's buffered writes", failed);
             }
         }
     }

@@ -29,6 +29,6 @@ final class SparseParts {
             at = extent.end();
         }
         if (!wantsData) return at;
-        throw new ErrnoException(Errno.ENXIO, "no data follows");
+        throw new ErrnoException(Errno.ENXIO, "no data after this offset");
     }
 }

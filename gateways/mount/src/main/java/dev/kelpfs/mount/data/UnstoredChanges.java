@@ -114,7 +114,7 @@ public final class UnstoredChanges {
         try (DiskFile in = disk.open(file, Disk.Open.READ)) {
             content = ByteBuffer.allocate(Math.toIntExact(in.size()));
             while (content.hasRemaining()) {
-                if (in.read(content, content.position()) <= 0) throw new EOFException(file + " ends too early");
+                if (in.read(content, content.position()) <= 0) throw new EOFException(file + " is truncated");
             }
         }
         content.flip();
@@ -127,13 +127,13 @@ public final class UnstoredChanges {
             if (isUnchanged) mount.remote().modify(withChunks(change, change.getPath(), mount));
             else storeBeside(change, mount);
             disk.delete(file);
-            LOG.info("{} is stored now", change.getPath());
+            LOG.info("committed the spooled writes to {}", change.getPath());
             return true;
         } catch (IOException failed) {
             if (Failures.errno(failed) == Errno.EIO) return false;
             Path refused = file.resolveSibling(file.getFileName() + REFUSED);
             disk.rename(file, refused);
-            LOG.error("the filer refuses the new content of {}, which stays in {}", change.getPath(), refused, failed);
+            LOG.error("the filer rejected the new content of {}; it is kept in {}", change.getPath(), refused, failed);
             return true;
         }
     }
@@ -144,7 +144,7 @@ public final class UnstoredChanges {
         made.getAttributesBuilder().setFileMode(0600).setInode(change.getInode() ^ 1);
         mount.remote().create(path, made.build());
         mount.remote().modify(withChunks(change, path, mount).clearInode().clearCutTo().clearAppendedAt());
-        LOG.warn("{} was changed by others while its new content could not be stored; that is in {} now", change.getPath(), path);
+        LOG.warn("{} was changed by another client while local writes were pending; saved them as {}", change.getPath(), path);
     }
 
     /** Stores large pieces, which the filer does not take along with a change. */

@@ -108,7 +108,7 @@ public final class ClusterFiles {
         int slash = path.lastIndexOf('/');
         boolean wasThere = filer.delete(DeleteEntryRequest.newBuilder().setDirectory(slash == 0 ? "/" : path.substring(0, slash))
                 .setName(path.substring(slash + 1)).setIsDeleteData(true).addSignatures(signature).build());
-        if (!wasThere) throw new ErrnoException(Errno.ENOENT, path + " was deleted by others");
+        if (!wasThere) throw new ErrnoException(Errno.ENOENT, path + " was deleted by another client");
     }
 
     /** @param replaces a file or an empty directory with the new name; else EEXIST */
@@ -186,7 +186,7 @@ public final class ClusterFiles {
     public Entry link(String existing, String name, ByteString newId, long nowSeconds, int nowNanos) throws IOException {
         return change(List.of(existing, name), names -> {
             Entry file = require(names, existing);
-            if (names.find(name).isPresent()) throw new ErrnoException(Errno.EEXIST, name + " exists");
+            if (names.find(name).isPresent()) throw new ErrnoException(Errno.EEXIST, name + " already exists");
             Entry.Builder linked = file.toBuilder().setHardLinkCounter(Math.max(1, file.getHardLinkCounter()) + 1);
             if (file.getHardLinkId().isEmpty()) linked.setHardLinkId(newId);
             linked.getAttributesBuilder().setCtime(nowSeconds).setCtimeNs(nowNanos);
@@ -197,7 +197,7 @@ public final class ClusterFiles {
     }
 
     private static Entry require(Transaction names, String path) throws IOException {
-        return names.find(path).orElseThrow(() -> new ErrnoException(Errno.ENOENT, path + " was deleted by others"));
+        return names.find(path).orElseThrow(() -> new ErrnoException(Errno.ENOENT, path + " was deleted by another client"));
     }
 
     private <T> T change(List<String> paths, Transaction.Step<T> step) throws IOException {
@@ -223,7 +223,7 @@ public final class ClusterFiles {
             byte[] piece = new byte[Math.min(PIECE_BYTES, to.remaining())];
             while (to.hasRemaining()) {
                 int count = in.read(piece, 0, Math.min(piece.length, to.remaining()));
-                if (count < 0) throw new IOException(file.getName() + " ended " + to.remaining() + " bytes too early");
+                if (count < 0) throw new IOException("unexpected end of " + file.getName() + ": " + to.remaining() + " bytes missing");
                 to.put(piece, 0, count);
             }
         }

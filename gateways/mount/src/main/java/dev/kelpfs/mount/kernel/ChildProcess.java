@@ -40,10 +40,10 @@ final class ChildProcess {
             failure = (int) (long) SystemCalls.SPAWN.invokeExact(state, process.address(), arena.allocateFrom(command.getFirst()).address(),
                     actions.address(), 0L, texts(arena, command), texts(arena, environment));
         } catch (Throwable impossible) {
-            throw new IllegalStateException("a call was linked with another shape than it is used with", impossible);
+            throw new IllegalStateException("native call does not match its linked signature", impossible);
         }
         if (failure == 0) return process.get(ValueLayout.JAVA_INT, 0);
-        throw new IOException(command.getFirst() + " cannot be started (error " + failure + " of Linux)");
+        throw new IOException("cannot start " + command.getFirst() + " (errno " + failure + ")");
     }
 
     private static long texts(Arena arena, List<String> texts) {

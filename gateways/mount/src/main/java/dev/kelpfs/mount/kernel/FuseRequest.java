@@ -100,7 +100,7 @@ public final class FuseRequest {
         try {
             return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         } catch (CharacterCodingException other) {
-            throw new ErrnoException(Errno.EILSEQ, "a name is not UTF-8");
+            throw new ErrnoException(Errno.EILSEQ, "name is not valid UTF-8");
         }
     }
 }

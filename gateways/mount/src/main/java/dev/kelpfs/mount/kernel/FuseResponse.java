@@ -96,7 +96,7 @@ public final class FuseResponse implements ReadAnswer {
         if (parts.isEmpty()) parts = new ArrayList<>(ResponseBuffers.MOST_PARTS);
         if (parts.size() == ResponseBuffers.MOST_PARTS) {
             release.run();
-            throw new IllegalStateException("an answer of more than " + ResponseBuffers.MOST_PARTS + " parts");
+            throw new IllegalStateException("response has more than " + ResponseBuffers.MOST_PARTS + " parts");
         }
         parts.add(new Part(bytes, release));
     }

@@ -73,7 +73,7 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
         try {
             Buffer buffer = connection.memory.take(MESSAGE_BYTES);
             FuseRequest first = connection.receive(buffer);
-            if (first == null || first.operation() != Operation.INIT) throw new IOException("the kernel did not begin with INIT");
+            if (first == null || first.operation() != Operation.INIT) throw new IOException("the kernel's first request was not INIT");
             Buffer out = connection.memory.take(0);
             FuseResponse response = new FuseResponse(out.bytes);
             Handshake.respond(first, response);

@@ -41,7 +41,7 @@ public record MountPoint(String directory, String source, String type, boolean a
     }
 
     private int mountAsRoot(Arena arena, MemorySegment state) throws IOException {
-        int device = SystemCalls.require("opening /dev/fuse (is the kernel module fuse there?)", SystemCalls.OPEN, state,
+        int device = SystemCalls.require("opening /dev/fuse (is the fuse kernel module loaded?)", SystemCalls.OPEN, state,
                 text(arena, "/dev/fuse"), OPEN_FLAGS, 0, 0, 0);
         String options = "fd=" + device + ",rootmode=40000,user_id=0,group_id=0,default_permissions,max_read="
                 + KernelConnection.MOST_DATA_BYTES + (allowsOthers ? ",allow_other" : "");
@@ -57,7 +57,7 @@ public record MountPoint(String directory, String source, String type, boolean a
 
     private int mountAsUser(Arena arena, MemorySegment state) throws IOException {
         MemorySegment sockets = arena.allocate(2L * Integer.BYTES);
-        SystemCalls.require("making a socket", SystemCalls.SOCKET_PAIR, state, 1, UNIX_STREAM_CLOSED_AT_EXEC, 0, sockets.address(), 0);
+        SystemCalls.require("creating a socket pair", SystemCalls.SOCKET_PAIR, state, 1, UNIX_STREAM_CLOSED_AT_EXEC, 0, sockets.address(), 0);
         int ours = sockets.getAtIndex(ValueLayout.JAVA_INT, 0);
         int theirs = sockets.getAtIndex(ValueLayout.JAVA_INT, 1);
         try {
@@ -67,8 +67,7 @@ public record MountPoint(String directory, String source, String type, boolean a
             int device = receive(arena, state, ours);
             SystemCalls.call(SystemCalls.AWAIT_PROCESS, state, process, 0, 0, 0, 0);
             if (device >= 0) return device;
-            throw new IOException("fusermount3 did not mount " + directory + "; it says above why. -allowOthers needs the line"
-                    + " user_allow_other in /etc/fuse.conf, or root");
+            throw new IOException("fusermount3 failed to mount " + directory + "; see its output above. -allowOthers requires root, or user_allow_other in /etc/fuse.conf");
         } finally {
             SystemCalls.call(SystemCalls.CLOSE, state, ours, 0, 0, 0, 0);
             if (theirs >= 0) SystemCalls.call(SystemCalls.CLOSE, state, theirs, 0, 0, 0, 0);
@@ -83,7 +82,7 @@ public record MountPoint(String directory, String source, String type, boolean a
                     List.of("_FUSE_COMMFD=" + HANDED_DOWN, "PATH=/usr/sbin:/usr/bin:/sbin:/bin"), Map.of(HANDED_DOWN, socket));
         } catch (IOException failed) {
             throw new IOException(
-                    "fusermount3 cannot be started. It lets users mount; install the package fuse3, or mount as root", failed);
+                    "cannot start fusermount3, which non-root users need to mount;" + " install the fuse3 package or mount as root", failed);
         }
     }
 

@@ -5,6 +5,6 @@ public final class StaleNodeException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     public StaleNodeException(long node) {
-        super("node " + node + " was of an earlier process, or is none");
+        super("node " + node + " is unknown or belongs to a previous process");
     }
 }

@@ -43,7 +43,7 @@ final class SystemCalls {
     private SystemCalls() {}
 
     private static MethodHandle link(String name) {
-        return linkIfThere(name).orElseThrow(() -> new IllegalStateException("the C library has no " + name));
+        return linkIfThere(name).orElseThrow(() -> new IllegalStateException(name + " not found in the C library"));
     }
 
     @SuppressWarnings("restricted")
@@ -68,7 +68,7 @@ final class SystemCalls {
             return (long) function.invokeExact(state, a, b, c, d, e, 0L);
         } catch (Throwable impossible) {
             if (impossible instanceof Error error) throw error;
-            throw new IllegalStateException("a call was linked with another shape than it is used with", impossible);
+            throw new IllegalStateException("native call does not match its linked signature", impossible);
         }
     }
 
@@ -77,6 +77,6 @@ final class SystemCalls {
         int result = (int) call(function, state, a, b, c, d, e);
         if (result != -1) return result;
         int errno = errno(state);
-        throw new ErrnoException(errno, what + " failed with error " + errno + " of Linux");
+        throw new ErrnoException(errno, what + " failed with errno " + errno);
     }
 }

@@ -39,7 +39,7 @@ final class Watchdog implements AutoCloseable {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = SystemCalls.state(arena);
             MemorySegment sockets = arena.allocate(2L * Integer.BYTES);
-            SystemCalls.require("making a socket", SystemCalls.SOCKET_PAIR, state, 1, UNIX_STREAM_CLOSED_AT_EXEC, 0, sockets.address(), 0);
+            SystemCalls.require("creating a socket pair", SystemCalls.SOCKET_PAIR, state, 1, UNIX_STREAM_CLOSED_AT_EXEC, 0, sockets.address(), 0);
             int ours = sockets.getAtIndex(ValueLayout.JAVA_INT, 0);
             int theirs = sockets.getAtIndex(ValueLayout.JAVA_INT, 1);
             List<String> line = new ArrayList<>(List.of("sh", "-c", SCRIPT, directory, restart.isRestarted() ? "" + LEAST_SECONDS : "0"));

@@ -41,7 +41,7 @@ class ReadAheadTest {
     }
 
     private static void store(AtomicInteger reads, Entry part, long offset, ByteBuffer to) throws IOException {
-        if (reads.incrementAndGet() % 50 == 0) throw new IOException("no server answers");
+        if (reads.incrementAndGet() % 50 == 0) throw new IOException("no server responds");
         for (long at = offset; to.hasRemaining(); at += Long.BYTES) {
             long now = at;
             boolean isThere = (at - offset) % CHUNK_BYTES != 0

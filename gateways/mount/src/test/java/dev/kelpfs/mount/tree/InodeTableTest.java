@@ -62,7 +62,7 @@ class InodeTableTest {
         Inode last = look(directory, "file4999", 5099, FILE);
         assertThat(nodes.size()).isEqualTo(5002);
         nodes.forget(directory.id(), 1);
-        assertThat(nodes.path(last)).as("directories stay while something in them is known").hasValue("/top/directory/file4999");
+        assertThat(nodes.path(last)).as("a directory is retained while it has known children").hasValue("/top/directory/file4999");
         for (int i = 0; i < 5000; i++) {
             Inode file = nodes.find(directory, "file" + i).orElseThrow();
             nodes.forget(file.id(), file == last ? 2 : 1);
@@ -81,9 +81,9 @@ class InodeTableTest {
         assertThat(nodes.find(nodes.root(), "b")).contains(open);
 
         Inode newer = look(nodes.root(), "b", 2, FILE);
-        assertThat(nodes.path(open)).as("its name belongs to another file").isEmpty();
+        assertThat(nodes.path(open)).as("its name now refers to another file").isEmpty();
         nodes.moveFile(nodes.root(), "b", nodes.root(), "c", 1);
         assertThat(nodes.path(open)).contains("/top/c");
-        assertThat(nodes.find(nodes.root(), "b")).as("late news take no name from it").contains(newer);
+        assertThat(nodes.find(nodes.root(), "b")).as("a late event does not take the name from the newer file").contains(newer);
     }
 }

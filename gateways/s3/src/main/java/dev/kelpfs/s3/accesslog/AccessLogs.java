@@ -150,7 +150,7 @@ public final class AccessLogs implements Monitor.Listener, AutoCloseable {
         try {
             for (Optional<Due> due = next(); due.isPresent(); due = next()) write(due.get());
         } catch (InterruptedException closing) {
-            LOG.warn("some records of access logs are lost, because they took too long to write");
+            LOG.warn("timed out writing access logs; some records are lost");
         }
     }
 
@@ -185,7 +185,7 @@ public final class AccessLogs implements Monitor.Listener, AutoCloseable {
         batch.lines.setLength(0);
         batch.lines.trimToSize();
         characters -= lines.length();
-        if (lost > 0) LOG.error("{} requests are missing in access logs, because too many waited to be written", lost);
+        if (lost > 0) LOG.error("dropped {} requests from access logs because the buffer was full", lost);
         lost = 0;
         return lines;
     }
@@ -194,7 +194,7 @@ public final class AccessLogs implements Monitor.Listener, AutoCloseable {
         try {
             delivery.write(due.source, due.lines.getBytes(StandardCharsets.UTF_8));
         } catch (IOException | RuntimeException failed) {
-            LOG.error("requests are missing in the access log of bucket {}: {}", due.source.bucket(), failed.getMessage());
+            LOG.error("failed to write the access log of bucket {}; records are lost: {}", due.source.bucket(), failed.getMessage());
         }
     }
 

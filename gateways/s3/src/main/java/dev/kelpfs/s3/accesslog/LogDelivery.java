@@ -59,8 +59,7 @@ final class LogDelivery {
                 .orElseThrow(() -> S3Error.INVALID_TARGET_FOR_LOGGING.failure(
                         "The target bucket for logging does not exist, or is not owned by you: " + target));
         if (isAllowed(bucket, key, source, owner)) return bucket;
-        throw S3Error.INVALID_TARGET_FOR_LOGGING.failure("Bucket " + target + " must allow s3:PutObject to the service " + SERVICE
-                + " in its policy, or WRITE to the log delivery group in its access control list (log-delivery-write)");
+        throw S3Error.INVALID_TARGET_FOR_LOGGING.failure("Bucket " + target + " must grant s3:PutObject to the service " + SERVICE + " in its policy, or WRITE to the log delivery group in its ACL (log-delivery-write)");
     }
 
     private static boolean isAllowed(Entry target, String key, String source, String owner) {

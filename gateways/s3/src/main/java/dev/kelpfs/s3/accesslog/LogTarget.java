@@ -50,28 +50,28 @@ record LogTarget(String bucket, String prefix, Names names) {
         if (status.children().isEmpty()) return Optional.empty();
         XmlElement log = status.child("LoggingEnabled").orElseThrow(S3Error.MALFORMED_XML::failure);
         if (log.child("TargetGrants").filter(grants -> !grants.children().isEmpty()).isPresent()) {
-            throw S3Error.NOT_IMPLEMENTED.failure("log objects belong to the owner of their bucket; let others read them by its policy");
+            throw S3Error.NOT_IMPLEMENTED.failure("TargetGrants are not supported; log objects belong to the target bucket's owner, so grant" + " read access in its policy");
         }
         for (XmlElement child : log.children()) {
             if (KNOWN.contains(child.name()) || child.name().equals("TargetGrants")) continue;
-            throw S3Error.MALFORMED_XML.failure("LoggingEnabled has no " + child.name());
+            throw S3Error.MALFORMED_XML.failure("unexpected element " + child.name() + " in LoggingEnabled");
         }
         String bucket = log.text("TargetBucket");
         if (bucket.isEmpty() || log.child("TargetPrefix").isEmpty()) {
-            throw S3Error.MALFORMED_XML.failure("LoggingEnabled has a TargetBucket and a TargetPrefix");
+            throw S3Error.MALFORMED_XML.failure("LoggingEnabled requires a TargetBucket and a TargetPrefix");
         }
         return Optional.of(new LogTarget(bucket, log.child("TargetPrefix").get().exactText(), names(log.child(FORMAT))));
     }
 
     private static Names names(Optional<XmlElement> format) {
         if (format.isEmpty()) return Names.USUAL;
-        if (format.get().children().size() != 1) throw S3Error.MALFORMED_XML.failure(FORMAT + " has SimplePrefix or PartitionedPrefix");
+        if (format.get().children().size() != 1) throw S3Error.MALFORMED_XML.failure(FORMAT + " must contain either SimplePrefix or PartitionedPrefix");
         XmlElement kind = format.get().children().getFirst();
         return switch (kind.name() + "/" + kind.text("PartitionDateSource")) {
             case "SimplePrefix/" -> Names.SIMPLE;
             case "PartitionedPrefix/EventTime" -> Names.BY_EVENT;
             case "PartitionedPrefix/DeliveryTime", "PartitionedPrefix/" -> Names.BY_DELIVERY;
-            default -> throw S3Error.MALFORMED_XML.failure("PartitionDateSource is EventTime or DeliveryTime");
+            default -> throw S3Error.MALFORMED_XML.failure("PartitionDateSource must be EventTime or DeliveryTime");
         };
     }
 

@@ -79,7 +79,7 @@ public record AccessControlList(String owner, List<AclGrant> grants) {
         try {
             return ByteString.copyFromUtf8(JsonFormat.printer().omittingInsignificantWhitespace().print(list));
         } catch (InvalidProtocolBufferException impossible) {
-            throw new IllegalStateException("texts can always be written as JSON", impossible);
+            throw new IllegalStateException("cannot serialize strings as JSON", impossible);
         }
     }
 

@@ -75,7 +75,7 @@ public final class AclRequests {
                 grants.add(new AclGrant(AclGrant.LOG_DELIVERY, AclPermission.WRITE));
                 grants.add(new AclGrant(AclGrant.LOG_DELIVERY, AclPermission.READ_ACP));
             }
-            case "aws-exec-read" -> throw S3Error.NOT_IMPLEMENTED.failure("there is no Amazon EC2 here that could read");
+            case "aws-exec-read" -> throw S3Error.NOT_IMPLEMENTED.failure("aws-exec-read is specific to Amazon EC2 and is not supported");
             default -> throw S3Error.INVALID_ARGUMENT.failure("x-amz-acl must be one of the canned ACLs, got " + name);
         }
         return new AccessControlList(owner, grants);
@@ -93,13 +93,13 @@ public final class AclRequests {
             case "id" -> known(value);
             case "uri" -> group(value);
             case "emailAddress" -> ofEmail(value);
-            default -> throw S3Error.INVALID_ARGUMENT.failure("a grantee is id=..., uri=... or emailAddress=..., got " + text);
+            default -> throw S3Error.INVALID_ARGUMENT.failure("a grantee must be id=..., uri=... or emailAddress=..., got " + text);
         };
     }
 
     private String known(String id) {
         if (identities.get().account(id).isPresent()) return id;
-        throw S3Error.INVALID_ARGUMENT.failure("Invalid id: no identity has the account " + id);
+        throw S3Error.INVALID_ARGUMENT.failure("Invalid id: unknown account " + id);
     }
 
     private String ofEmail(String email) {
@@ -117,7 +117,7 @@ public final class AclRequests {
         String named = policy.child("Owner").map(each -> each.text("ID")).orElse("");
         if (!named.isEmpty() && !named.equals(owner)) throw S3Error.ACCESS_DENIED.failure("the owner cannot be changed");
         XmlElement list = policy.child("AccessControlList").orElseThrow(S3Error.MALFORMED_XML::failure);
-        if (list.children("Grant").size() > MAX_GRANTS) throw S3Error.MALFORMED_XML.failure("a list has at most " + MAX_GRANTS + " grants");
+        if (list.children("Grant").size() > MAX_GRANTS) throw S3Error.MALFORMED_XML.failure("an ACL can have at most " + MAX_GRANTS + " grants");
         List<AclGrant> grants = new ArrayList<>();
         for (XmlElement grant : list.children("Grant")) {
             XmlElement grantee = grant.child("Grantee").orElseThrow(S3Error.MALFORMED_XML::failure);

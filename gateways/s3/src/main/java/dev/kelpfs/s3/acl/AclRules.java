@@ -38,7 +38,7 @@ public record AclRules(ObjectOwnership ownership, PublicAccessBlock block, Strin
         boolean isOwnersAlone = list.grants().equals(AccessControlList.ofOwner(bucketOwner).grants());
         if (ownership == ObjectOwnership.BUCKET_OWNER_ENFORCED && !isOwnersAlone) throw S3Error.ACL_NOT_SUPPORTED.failure();
         if (block.has(Part.BLOCK_PUBLIC_ACLS) && list.isPublic()) {
-            throw S3Error.ACCESS_DENIED.failure("the bucket blocks access control lists that give something to everybody");
+            throw S3Error.ACCESS_DENIED.failure("the bucket blocks public ACLs");
         }
         return list;
     }

@@ -78,7 +78,7 @@ final class AwsChunkedStream extends InputStream {
 
     private void nextChunk() throws IOException {
         if (inChunk) {
-            if (!line().isEmpty()) throw S3Error.INCOMPLETE_BODY.failure("a chunk of the body is longer than its head says");
+            if (!line().isEmpty()) throw S3Error.INCOMPLETE_BODY.failure("a body chunk is longer than its header declares");
             if (signatures != null) signatures.endChunk(signature);
         }
         inChunk = true;
@@ -108,7 +108,7 @@ final class AwsChunkedStream extends InputStream {
                 continue;
             }
             int colon = line.indexOf(':');
-            if (colon < 1 || trailer.size() == MAX_TRAILERS) throw S3Error.INCOMPLETE_BODY.failure("the trailer of the body is malformed");
+            if (colon < 1 || trailer.size() == MAX_TRAILERS) throw S3Error.INCOMPLETE_BODY.failure("the body trailer is malformed");
             String name = line.substring(0, colon).strip().toLowerCase(Locale.ROOT);
             String value = line.substring(colon + 1).strip();
             if (name.equals(TRAILER_SIGNATURE)) {
@@ -125,7 +125,7 @@ final class AwsChunkedStream extends InputStream {
 
     private static long length(String hex) {
         if (hex.isEmpty() || hex.length() > 15 || !hex.chars().allMatch(c -> Character.digit(c, 16) >= 0)) {
-            throw S3Error.INCOMPLETE_BODY.failure("a chunk of the body must begin with its length in hex, got \"" + hex + "\"");
+            throw S3Error.INCOMPLETE_BODY.failure("a body chunk must start with its length in hex, got \"" + hex + "\"");
         }
         return Long.parseLong(hex, 16);
     }
@@ -141,7 +141,7 @@ final class AwsChunkedStream extends InputStream {
     private String line() throws IOException {
         String line = anyLine();
         if (line.endsWith("\r")) return line.substring(0, line.length() - 1);
-        throw S3Error.INCOMPLETE_BODY.failure("lines between the chunks of the body end in CR LF");
+        throw S3Error.INCOMPLETE_BODY.failure("chunk framing lines must end with CRLF");
     }
 
     /** Reads a line, without its LF. */
@@ -151,16 +151,16 @@ final class AwsChunkedStream extends InputStream {
             if (!hasMore()) throw incompleteBody();
             char c = (char) (buffer[from++] & 0xff);
             if (c == '\n') return line.toString();
-            if (line.length() == MAX_LINE_BYTES) throw S3Error.INCOMPLETE_BODY.failure("a line between the chunks is too long");
+            if (line.length() == MAX_LINE_BYTES) throw S3Error.INCOMPLETE_BODY.failure("a chunk framing line is too long");
             line.append(c);
         }
     }
 
     private static S3Exception incompleteBody() {
-        return S3Error.INCOMPLETE_BODY.failure("the body has ended before its last chunk");
+        return S3Error.INCOMPLETE_BODY.failure("the body ended before the final chunk");
     }
 
     private static S3Exception tooLong() {
-        return S3Error.INCOMPLETE_BODY.failure("something follows the last chunk of the body");
+        return S3Error.INCOMPLETE_BODY.failure("unexpected data after the final chunk");
     }
 }

@@ -110,7 +110,7 @@ public enum ChecksumAlgorithm {
         try {
             return MessageDigest.getInstance(name);
         } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("every Java platform has " + name, missing);
+            throw new IllegalStateException("every JVM must support " + name, missing);
         }
     }
 }

@@ -17,7 +17,7 @@ final class CrcSums {
             case CRC32 -> join(CRC32, 32, first, second, secondBytes);
             case CRC32C -> join(CRC32C, 32, first, second, secondBytes);
             case CRC64NVME -> join(CRC64NVME, 64, first, second, secondBytes);
-            case SHA1, SHA256 -> throw new IllegalArgumentException(algorithm + " cannot be joined");
+            case SHA1, SHA256 -> throw new IllegalArgumentException(algorithm + " checksums cannot be combined");
         };
     }
 

@@ -70,7 +70,7 @@ public final class UploadBody extends InputStream {
     }
 
     private static RuntimeException tooLarge(int mostBytes) {
-        return S3Error.ENTITY_TOO_LARGE.failure("the document in the body may have " + mostBytes + " bytes");
+        return S3Error.ENTITY_TOO_LARGE.failure("the request document is limited to " + mostBytes + " bytes");
     }
 
     /** The announced length of the content; -1 if unknown. */
@@ -125,7 +125,7 @@ public final class UploadBody extends InputStream {
         if (expected.inTrailer() && chunks != null) {
             String name = algorithm.header().toLowerCase(Locale.ROOT);
             sent = Optional.ofNullable(chunks.trailer().get(name));
-            if (sent.isEmpty()) throw S3Error.INCOMPLETE_BODY.failure("the trailer " + name + " was announced, but is missing");
+            if (sent.isEmpty()) throw S3Error.INCOMPLETE_BODY.failure("trailer " + name + " was declared but is missing");
             algorithm.requirePossible(sent.get());
         }
         if (sent.isPresent() && !sent.get().equals(actual)) {
@@ -135,6 +135,6 @@ public final class UploadBody extends InputStream {
     }
 
     private RuntimeException wrongLength() {
-        return S3Error.INCOMPLETE_BODY.failure("the body was to have " + expected.bytes() + " bytes, " + bytes + " came");
+        return S3Error.INCOMPLETE_BODY.failure("expected a body of " + expected.bytes() + " bytes, got " + bytes);
     }
 }

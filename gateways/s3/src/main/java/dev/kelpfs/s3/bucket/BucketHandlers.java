@@ -90,8 +90,7 @@ public final class BucketHandlers {
 
     private static void requireName(String bucket) {
         if (BucketNames.isValid(bucket)) return;
-        throw S3Error.INVALID_BUCKET_NAME.failure("\"" + bucket + "\" cannot be the name of a bucket: 3 to 63 lower-case letters, "
-                + "digits, dots and hyphens are allowed, and no form that stands for something else");
+        throw S3Error.INVALID_BUCKET_NAME.failure("\"" + bucket + "\" is not a valid bucket name: use 3 to 63 lowercase letters, digits, dots and hyphens, and avoid" + " reserved patterns");
     }
 
     private Entry.Builder entry(Identity owner) {

@@ -31,7 +31,7 @@ final class Aes {
             cipher.update(new byte[(int) (offset % BLOCK_BYTES)]);
             return cipher;
         } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("every Java platform has AES", missing);
+            throw new IllegalStateException("every JVM must support AES", missing);
         }
     }
 
@@ -49,7 +49,7 @@ final class Aes {
         try {
             return authenticated(Cipher.ENCRYPT_MODE, key, nonce, associated).doFinal(plain);
         } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("every Java platform has AES", missing);
+            throw new IllegalStateException("every JVM must support AES", missing);
         }
     }
 
@@ -73,7 +73,7 @@ final class Aes {
             mac.update(iv);
             return mac.doFinal(algorithm.getBytes(StandardCharsets.US_ASCII));
         } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("every Java platform has HmacSHA256", missing);
+            throw new IllegalStateException("every JVM must support HmacSHA256", missing);
         }
     }
 }

@@ -68,7 +68,7 @@ public final class ContentEncryption {
         KeyRecord stored = key.orElseThrow().sealed().with(key.get().bytes(), iv);
         List<FileChunk> chunks = new ArrayList<>();
         for (FileChunk chunk : written.chunks()) {
-            if (chunk.getOffset() % Aes.BLOCK_BYTES != 0) throw new IOException("a chunk begins within a block: " + chunk.getOffset());
+            if (chunk.getOffset() % Aes.BLOCK_BYTES != 0) throw new IOException("chunk offset is not aligned to a cipher block: " + chunk.getOffset());
             ByteString record = key.get().sealed().ofChunk(key.get().bytes(), iv, chunk.getOffset()).toJson();
             chunks.add(chunk.toBuilder().setSseType(type).setSseMetadata(record).build());
         }

@@ -53,7 +53,7 @@ final class DecryptingStream extends InputStream {
             return cipher;
         }
         Segment segment = segments.get(next);
-        if (segment.start() > position) throw new IOException("the key of the bytes from " + position + " on is not known");
+        if (segment.start() > position) throw new IOException("no key is known for the data at offset " + position);
         end = segment.end();
         cipher = Aes.stream(keys.of(segment), segment.iv(), segment.offset() + position - segment.start());
         return cipher;

@@ -39,7 +39,7 @@ final class EncryptingStream extends InputStream {
         try {
             cipher.update(bytes, offset, count, bytes, offset);
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("a stream cipher needs no more room", impossible);
+            throw new IllegalStateException("in-place stream cipher update failed", impossible);
         }
     }
 

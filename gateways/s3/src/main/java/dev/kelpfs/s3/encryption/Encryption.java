@@ -97,7 +97,7 @@ public final class Encryption {
 
     /** Whether objects can be encrypted by this method. @throws dev.kelpfs.s3.protocol.S3Exception for one that may be built later */
     public static boolean isKnown(String method) {
-        if (method.equals("aws:kms:dsse")) throw S3Error.NOT_IMPLEMENTED.failure("there is no dual-layer encryption; use aws:kms");
+        if (method.equals("aws:kms:dsse")) throw S3Error.NOT_IMPLEMENTED.failure("dual-layer encryption is not supported; use aws:kms");
         return method.equals(KeyRecord.ALGORITHM) || method.equals(KMS);
     }
 
@@ -147,7 +147,7 @@ public final class Encryption {
             return ofCustomer(customer.get());
         }
         if (upload.containsExtended(EncryptionAttributes.OTHER_UPLOAD)) {
-            throw S3Error.INVALID_REQUEST.failure("This upload was begun at a gateway of SeaweedFS, which has to receive all of its parts");
+            throw S3Error.INVALID_REQUEST.failure("This upload was initiated on a SeaweedFS gateway, which must receive all of its parts");
         }
         ByteString key = upload.getExtendedOrDefault(EncryptionAttributes.UPLOAD_KEY, ByteString.EMPTY);
         if (key.isEmpty()) return ContentEncryption.NONE;

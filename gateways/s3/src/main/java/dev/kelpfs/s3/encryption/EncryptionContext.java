@@ -47,8 +47,7 @@ record EncryptionContext(String header) {
     }
 
     private static RuntimeException invalid() {
-        return S3Error.INVALID_ARGUMENT.failure("The header '" + NAME + "' must be a JSON object whose values are texts, in Base64,"
-                + " without " + BUCKET + ", which is the server's own");
+        return S3Error.INVALID_ARGUMENT.failure("The header '" + NAME + "' must be a Base64-encoded JSON object with string values, and must not contain the reserved key " + BUCKET);
     }
 
     /** The text that is authenticated with the key of an object: always the same for the same bucket and context. */

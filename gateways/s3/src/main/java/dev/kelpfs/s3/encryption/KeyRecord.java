@@ -64,7 +64,7 @@ record KeyRecord(Map<String, String> fields, long offset) {
         try {
             JsonFormat.parser().merge(json.toStringUtf8(), all);
         } catch (InvalidProtocolBufferException otherText) {
-            throw new IllegalArgumentException("no record of a key: " + otherText.getMessage(), otherText);
+            throw new IllegalArgumentException("invalid key record: " + otherText.getMessage(), otherText);
         }
         return all.build();
     }

@@ -36,7 +36,7 @@ record Segment(long start, long end, byte[] iv, long offset, Optional<KeyRecord>
         if (!chunks.isEmpty() && chunks.stream().noneMatch(chunk -> chunk.getSseMetadata().isEmpty())) return ofChunks(chunks);
         if (iv.length == Aes.BLOCK_BYTES) return List.of(new Segment(0, Long.MAX_VALUE, iv, 0));
         throw S3Error.NOT_IMPLEMENTED.failure(
-                "the object was encrypted in parts by another gateway, and has too many chunks to be read here");
+                "the object was encrypted in parts by another gateway and has too many chunks for this" + " gateway to read");
     }
 
     private static List<Segment> ofChunks(List<FileChunk> chunks) {

@@ -87,7 +87,7 @@ final class ServerKeys {
         // Another cluster may have brought its key since.
         if (opened.isEmpty()) opened = open(stored, others());
         if (opened.isPresent()) return opened.get();
-        throw new IOException("the object was encrypted by another key than that of s3.sse in security.toml and that in " + FILE);
+        throw new IOException("the object was encrypted with a key that matches neither s3.sse in security.toml nor " + FILE);
     }
 
     private static Optional<byte[]> open(KeyRecord stored, List<byte[]> keys) {
@@ -141,11 +141,11 @@ final class ServerKeys {
             text = new String(content.readAllBytes(), StandardCharsets.US_ASCII).strip();
         }
         if (text.matches("[0-9a-fA-F]{64}")) return hex(text, FILE.toString());
-        if (source.passphrase().isEmpty()) throw new IOException(FILE + " needs the passphrase s3.sse.kek.passphrase in security.toml");
+        if (source.passphrase().isEmpty()) throw new IOException(FILE + " is passphrase-protected; set s3.sse.kek.passphrase in security.toml");
         try {
             return unwrapped(Base64.getDecoder().decode(text));
         } catch (GeneralSecurityException | IllegalArgumentException wrong) {
-            throw new IOException("s3.sse.kek.passphrase does not open " + FILE, wrong);
+            throw new IOException("s3.sse.kek.passphrase does not decrypt " + FILE, wrong);
         }
     }
 
@@ -153,7 +153,7 @@ final class ServerKeys {
         boolean hasSalt = wrapped.length > WRAPPED.length + SALT_BYTES && Arrays.equals(WRAPPED, Arrays.copyOf(wrapped, WRAPPED.length));
         int nonce = hasSalt ? WRAPPED.length + SALT_BYTES : 0;
         int sealed = nonce + Aes.NONCE_BYTES;
-        if (wrapped.length <= sealed) throw new IllegalArgumentException("only " + wrapped.length + " bytes");
+        if (wrapped.length <= sealed) throw new IllegalArgumentException("wrapped key is too short: " + wrapped.length + " bytes");
         byte[] salt = hasSalt ? Arrays.copyOfRange(wrapped, WRAPPED.length, nonce) : OLD_SALT;
         return Aes.open(derived(source.passphrase(), salt, "kek-wrapping"),
                 Arrays.copyOfRange(wrapped, nonce, sealed), Arrays.copyOfRange(wrapped, sealed, wrapped.length), NOTHING);
@@ -176,7 +176,7 @@ final class ServerKeys {
             if (isMissing) changes.put(FILE, file);
             return isMissing;
         });
-        return isMine ? key : stored().orElseThrow(() -> new IOException(FILE + " is gone"));
+        return isMine ? key : stored().orElseThrow(() -> new IOException(FILE + " no longer exists"));
     }
 
     private String wrapped(byte[] key) {
@@ -207,7 +207,7 @@ final class ServerKeys {
             return KDF.getInstance("HKDF-SHA256")
                     .deriveData(extract.thenExpand(info.getBytes(StandardCharsets.US_ASCII), Aes.KEY_BYTES));
         } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("every Java platform has HKDF-SHA256", missing);
+            throw new IllegalStateException("every JVM must support HKDF-SHA256", missing);
         }
     }
 }

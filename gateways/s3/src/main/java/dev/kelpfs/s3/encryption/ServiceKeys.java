@@ -44,12 +44,12 @@ record ServiceKeys(Optional<KeyManagement> service, RandomGenerator random) {
         try {
             return Aes.open(opened, stored.bytes("nonce"), stored.bytes("encryptedDEK"), stored.associated());
         } catch (GeneralSecurityException changed) {
-            throw S3Error.ACCESS_DENIED.failure("The key of the object does not fit its encryption context, which was changed");
+            throw S3Error.ACCESS_DENIED.failure("The object's key does not match its encryption context, which was modified");
         }
     }
 
     private KeyManagement required() {
         return service.orElseThrow(() -> S3Error.KMS_NOT_FOUND.failure(
-                "The key of the object is in a key management service, and this gateway knows none"));
+                "The object's key is protected by a KMS, but this gateway has none configured"));
     }
 }

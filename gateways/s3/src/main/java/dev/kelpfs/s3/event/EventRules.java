@@ -39,20 +39,19 @@ public final class EventRules {
     public static List<EventRule> parse(byte[] document) {
         XmlElement root = XmlElement.parse(document, ROOT);
         if (root.child("EventBridgeConfiguration").isPresent()) {
-            throw S3Error.NOT_IMPLEMENTED.failure("there is no EventBridge here; name a target of your own; nothing was changed");
+            throw S3Error.NOT_IMPLEMENTED.failure("EventBridge is not supported; specify another target; nothing was changed");
         }
         List<EventRule> rules = new ArrayList<>();
         for (Form form : Form.values()) {
             for (XmlElement element : root.children(form.element)) rules.add(rule(form, element));
         }
-        if (rules.size() > MOST_RULES) throw wrong("a bucket has at most " + MOST_RULES + " rules, got " + rules.size());
+        if (rules.size() > MOST_RULES) throw wrong("a bucket can have at most " + MOST_RULES + " rules, got " + rules.size());
         Set<String> ids = new HashSet<>();
         for (int i = 0; i < rules.size(); i++) {
             EventRule rule = rules.get(i);
             if (!ids.add(rule.id())) throw wrong("Same ID used for multiple configurations: " + rule.id());
             for (EventRule other : rules.subList(0, i)) {
-                if (rule.overlaps(other)) throw wrong("Configurations overlap: " + other.id() + " and " + rule.id()
-                        + " send the same events of the same keys to the same target");
+                if (rule.overlaps(other)) throw wrong("Configurations overlap: " + other.id() + " and " + rule.id() + " send the same events for the same keys to the same target");
             }
         }
         return rules;
@@ -75,7 +74,7 @@ public final class EventRules {
         String arn = element.text(form.target);
         List<String> events = element.children("Event").stream().map(XmlElement::text).toList();
         if (arn.isEmpty() || events.isEmpty()) {
-            throw S3Error.MALFORMED_XML.failure(form.element + " has a " + form.target + " and at least one Event");
+            throw S3Error.MALFORMED_XML.failure(form.element + " requires a " + form.target + " and at least one Event");
         }
         for (String event : events) {
             if (!EventType.isKnown(event)) throw unknown(event);
@@ -89,7 +88,7 @@ public final class EventRules {
 
     private static S3Exception unknown(String event) {
         return wrong("The event '" + event + "' is not supported for notifications"
-                + (event.startsWith(READS) ? ": reads change nothing; the audit log and the access log have them" : ""));
+                + (event.startsWith(READS) ? ": reads emit no events; use the audit log or the access log" : ""));
     }
 
     private static Filter filter(XmlElement element) {
@@ -103,7 +102,7 @@ public final class EventRules {
             String value = rule.child("Value").map(XmlElement::exactText).orElse("");
             if (!seen.add(name)) throw wrong("Cannot specify more than one " + name + " rule in a filter.");
             if (value.getBytes(StandardCharsets.UTF_8).length > MOST_KEY_BYTES) {
-                throw wrong("a filter has at most " + MOST_KEY_BYTES + " bytes, as keys have");
+                throw wrong("a filter value is limited to " + MOST_KEY_BYTES + " bytes, the maximum key length");
             }
             switch (name) {
                 case "prefix" -> prefix = value;

@@ -27,12 +27,12 @@ final class BoundedStream extends FilterInputStream {
     public int read(byte[] target, int offset, int length) throws IOException {
         int count = super.read(target, offset, length);
         if (count < 0 && bytes < least) {
-            throw S3Error.ENTITY_TOO_SMALL.failure("the policy of the form wants at least " + least + " bytes")
+            throw S3Error.ENTITY_TOO_SMALL.failure("the POST policy requires at least " + least + " bytes")
                     .with("ProposedSize", bytes).with("MinSizeAllowed", least);
         }
         bytes += Math.max(0, count);
         if (bytes > most) {
-            throw S3Error.ENTITY_TOO_LARGE.failure("the policy of the form allows at most " + most + " bytes")
+            throw S3Error.ENTITY_TOO_LARGE.failure("the POST policy allows at most " + most + " bytes")
                     .with("ProposedSize", bytes).with("MaxSizeAllowed", most);
         }
         return count;

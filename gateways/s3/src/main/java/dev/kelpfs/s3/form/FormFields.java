@@ -45,7 +45,7 @@ record FormFields(Map<String, String> values, String fileName, InputStream conte
             if (name.equals(FILE)) return new FormFields(values, part.get().fileName().orElse(""), content);
             byte[] value = content.readNBytes(MOST_BYTES - bytes + 1);
             bytes += value.length;
-            if (bytes > MOST_BYTES) throw S3Error.INVALID_REQUEST.failure("the fields before the file have more than 1 MiB");
+            if (bytes > MOST_BYTES) throw S3Error.INVALID_REQUEST.failure("the form fields before the file exceed 1 MiB");
             values.putIfAbsent(name, new String(value, StandardCharsets.ISO_8859_1));
         }
         throw S3Error.INVALID_ARGUMENT.failure("POST requires exactly one file upload per request.");

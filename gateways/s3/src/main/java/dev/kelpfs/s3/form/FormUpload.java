@@ -115,23 +115,23 @@ public final class FormUpload {
                 boolean isHeader = HEADERS.contains(name) || HEADER_GROUPS.stream().anyMatch(name::startsWith);
                 if (isHeader) headers.set(name, value);
                 else if (name.startsWith("x-amz-") && !OTHERS.contains(name)) {
-                    throw S3Error.INVALID_ARGUMENT.failure("the field " + name + " has no effect in a form; nothing was stored");
+                    throw S3Error.INVALID_ARGUMENT.failure("field " + name + " is not supported in a form upload; nothing was stored");
                 }
             });
             if (form.names().contains("acl") && headers.contains("x-amz-acl")) {
-                throw S3Error.INVALID_ARGUMENT.failure("a form has the field acl or x-amz-acl, not both");
+                throw S3Error.INVALID_ARGUMENT.failure("a form cannot have both acl and x-amz-acl");
             }
             if (form.names().contains("acl")) headers.set("x-amz-acl", form.raw("acl"));
             if (!form.raw("tagging").isEmpty()) {
                 if (headers.contains("x-amz-tagging")) {
-                    throw S3Error.INVALID_ARGUMENT.failure("a form has the field tagging or x-amz-tagging, not both");
+                    throw S3Error.INVALID_ARGUMENT.failure("a form cannot have both tagging and x-amz-tagging");
                 }
                 Map<String, String> tags = TagSet.parse(form.raw("tagging").getBytes(StandardCharsets.ISO_8859_1), ObjectTags.MAX_TAGS);
                 headers.set("x-amz-tagging", tags.entrySet().stream()
                         .map(tag -> encoded(tag.getKey()) + "=" + encoded(tag.getValue())).collect(Collectors.joining("&")));
             }
         } catch (IllegalArgumentException wrong) {
-            throw S3Error.INVALID_ARGUMENT.failure("a field cannot be a header: " + wrong.getMessage());
+            throw S3Error.INVALID_ARGUMENT.failure("a form field is not a valid header: " + wrong.getMessage());
         }
         return headers;
     }

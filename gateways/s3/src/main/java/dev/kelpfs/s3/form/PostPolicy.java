@@ -72,7 +72,7 @@ record PostPolicy(Instant expiration, List<Rule> rules, long leastBytes, long mo
             return;
         }
         List<Value> parts = condition.getListValue().getValuesList();
-        if (parts.size() != 3) throw invalid("Invalid Condition: a condition has an operator and two arguments.");
+        if (parts.size() != 3) throw invalid("Invalid Condition: a condition must have an operator and two arguments.");
         String operator = text(parts.get(0)).toLowerCase(Locale.ROOT);
         switch (operator) {
             case "content-length-range" -> {
@@ -81,7 +81,7 @@ record PostPolicy(Instant expiration, List<Rule> rules, long leastBytes, long mo
             }
             case "eq", "starts-with" -> {
                 String field = text(parts.get(1));
-                if (!field.startsWith("$")) throw invalid("Invalid Condition: the name of a field begins with $, got " + field);
+                if (!field.startsWith("$")) throw invalid("Invalid Condition: a field name must start with $, got " + field);
                 rules.add(new Rule(field.substring(1).toLowerCase(Locale.ROOT), text(parts.get(2)), operator.equals("starts-with")));
             }
             default -> throw invalid("Invalid Condition: unknown operator " + operator);
@@ -89,7 +89,7 @@ record PostPolicy(Instant expiration, List<Rule> rules, long leastBytes, long mo
     }
 
     private static String text(Value value) {
-        if (value.getKindCase() != Value.KindCase.STRING_VALUE) throw invalid("Invalid Condition: expected a text.");
+        if (value.getKindCase() != Value.KindCase.STRING_VALUE) throw invalid("Invalid Condition: expected a string.");
         return value.getStringValue();
     }
 

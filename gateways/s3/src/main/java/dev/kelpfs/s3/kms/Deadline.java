@@ -13,7 +13,7 @@ record Deadline(Ticker ticker, long endNanos) {
     /** The time that is left, more than none. @throws HttpTimeoutException if there is none */
     Duration left() throws HttpTimeoutException {
         long nanos = endNanos - ticker.nanos();
-        if (nanos <= 0) throw new HttpTimeoutException("no response in time");
+        if (nanos <= 0) throw new HttpTimeoutException("timed out");
         return Duration.ofNanos(nanos);
     }
 }

@@ -56,7 +56,7 @@ public final class KeyManagement implements AutoCloseable {
         this.login = new KmsLogin(connection, settings.credentials(), ticker);
         this.opened = new RecentKeys<>(ticker);
         this.ofBuckets = new RecentKeys<>(ticker);
-        this.renewal = new PeriodicTask("renewing the login to the key management service",
+        this.renewal = new PeriodicTask("renewing the KMS token",
                 Thread.ofVirtual().name("kelp-kms-renewal").factory(), ticker, PACE, this::renew);
     }
 
@@ -64,7 +64,7 @@ public final class KeyManagement implements AutoCloseable {
     public static KeyManagement start(KmsSettings settings, Ticker ticker) {
         KeyManagement started = new KeyManagement(settings, ticker);
         if (settings.address().getScheme().equals("http") && !settings.address().getHost().matches("localhost|127\\..*|\\[::1]")) {
-            LOG.warn("the key management service at {} is called in plain text: who listens gets the keys of objects; use https://",
+            LOG.warn("the connection to the KMS at {} is unencrypted, which exposes object keys to eavesdroppers;" + " use https://",
                     settings.address());
         }
         started.renewal.startAtOnce();
@@ -75,7 +75,7 @@ public final class KeyManagement implements AutoCloseable {
     public String name(String id) {
         if (KeyNames.isDefault(id)) {
             if (!settings.defaultKey().isEmpty()) return KeyNames.of(settings.defaultKey()).orElseThrow();
-            throw S3Error.KMS_NOT_FOUND.failure("This server has no default key: name one by x-amz-server-side-encryption-aws-kms-key-id");
+            throw S3Error.KMS_NOT_FOUND.failure("This server has no default key; specify one with x-amz-server-side-encryption-aws-kms-key-id");
         }
         return KeyNames.of(id).orElseThrow(() -> S3Error.KMS_NOT_FOUND.failure("Invalid keyId '" + id + "'"));
     }
@@ -139,7 +139,7 @@ public final class KeyManagement implements AutoCloseable {
 
     private static WrappedKey wrapped(String name, Response response) {
         String ciphertext = text(response, "ciphertext");
-        if (ciphertext.isEmpty()) throw S3Error.KMS_INVALID_STATE.failure("the key management service gives no key that can be stored");
+        if (ciphertext.isEmpty()) throw S3Error.KMS_INVALID_STATE.failure("the KMS response contains no wrapped key");
         return new WrappedKey(name, ciphertext);
     }
 
@@ -150,7 +150,7 @@ public final class KeyManagement implements AutoCloseable {
     private static byte[] key(Response response) {
         byte[] key = Base64.getDecoder().decode(text(response, "plaintext"));
         if (key.length == KEY_BYTES) return key;
-        throw S3Error.KMS_INVALID_STATE.failure("the key management service has a key of " + key.length + " bytes, expected " + KEY_BYTES);
+        throw S3Error.KMS_INVALID_STATE.failure("the KMS returned a key of " + key.length + " bytes, expected " + KEY_BYTES);
     }
 
     private Response call(String operation, String name, JsonObject body) {
@@ -159,7 +159,7 @@ public final class KeyManagement implements AutoCloseable {
         try {
             // While it is away, few requests wait for it, so that the threads are there for others.
             long patience = isAway ? 0 : settings.timeout().toNanos();
-            if (!calls.tryAcquire(patience, TimeUnit.NANOSECONDS)) throw away("too many calls wait for it", "");
+            if (!calls.tryAcquire(patience, TimeUnit.NANOSECONDS)) throw away("too many pending calls", "");
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw S3Error.SERVICE_UNAVAILABLE.failure();
@@ -167,11 +167,11 @@ public final class KeyManagement implements AutoCloseable {
         try {
             Response response = authorized(settings.mount() + "/" + operation + "/" + name, name, body, deadline);
             if (!response.isOk()) throw refusal(name, response);
-            if (isAway) LOG.info("the key management service at {} answers again", settings.address());
+            if (isAway) LOG.info("the KMS at {} is available again", settings.address());
             isAway = false;
             return response;
         } catch (IOException failed) {
-            throw away("it does not answer", failed.toString());
+            throw away("no response", failed.toString());
         } finally {
             calls.release();
         }
@@ -186,22 +186,22 @@ public final class KeyManagement implements AutoCloseable {
             response = connection.post(path, body, token, deadline);
         }
         if (response.status() != FORBIDDEN || !login.isValid(token, deadline)) return response;
-        throw S3Error.KMS_NOT_FOUND.failure("Key '" + name + "' does not exist, or this server may not use it");
+        throw S3Error.KMS_NOT_FOUND.failure("Key '" + name + "' does not exist, or this server is not authorized to use it");
     }
 
     private S3Exception refusal(String name, Response response) {
         String problem = response.problem();
         if (response.mayPass()) return away(problem, "");
         if (response.status() != BAD_REQUEST) {
-            LOG.error("the key management service at {} refuses calls for key {}: {}", settings.address(), name, problem);
+            LOG.error("the KMS at {} rejected a call for key {}: {}", settings.address(), name, problem);
             return S3Error.INTERNAL_ERROR.failure();
         }
         if (problem.contains("key not found")) return S3Error.KMS_NOT_FOUND.failure("Key '" + name + "' does not exist");
         if (problem.contains("disallowed by policy")) {
-            return S3Error.KMS_DISABLED.failure("The version of key '" + name + "' that is needed may not be used any more");
+            return S3Error.KMS_DISABLED.failure("The required version of key '" + name + "' is disabled");
         }
         if (problem.contains("message authentication failed")) {
-            return S3Error.ACCESS_DENIED.failure("The key of the object was not encrypted by key '" + name + "', or was changed");
+            return S3Error.ACCESS_DENIED.failure("The object's key was not encrypted with key '" + name + "', or was modified");
         }
         return S3Error.KMS_INVALID_STATE.failure("Key '" + name + "' cannot be used: " + problem);
     }
@@ -209,21 +209,21 @@ public final class KeyManagement implements AutoCloseable {
     /** @param detail for the log alone */
     private S3Exception away(String reason, String detail) {
         // Once, not for each request.
-        if (!isAway) LOG.warn("the key management service at {} cannot be used: {} {}", settings.address(), reason, detail);
+        if (!isAway) LOG.warn("the KMS at {} is unavailable: {} {}", settings.address(), reason, detail);
         isAway = true;
-        return S3Error.SERVICE_UNAVAILABLE.failure("The key management service cannot be used now: " + reason + ". Please try again.");
+        return S3Error.SERVICE_UNAVAILABLE.failure("The key management service is unavailable: " + reason + ". Please try again.");
     }
 
     private void renew() {
         opened.forgetOld();
         ofBuckets.forgetOld();
-        settings.connections().files().refresh().forEach(problem -> LOG.error("{}; the old certificate is still used", problem));
+        settings.connections().files().refresh().forEach(problem -> LOG.error("{}; keeping the previous certificate", problem));
         try {
             login.renew(Deadline.in(ticker, settings.timeout()));
         } catch (S3Exception refused) {
             // It was logged, and is tried again.
         } catch (IOException failed) {
-            if (!renewal.isClosed()) away("it does not answer", failed.toString());
+            if (!renewal.isClosed()) away("no response", failed.toString());
         }
     }
 

@@ -81,7 +81,7 @@ final class KmsConnection implements AutoCloseable {
     private HttpRequest.Builder request(String path, String token) throws IOException {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(settings.address() + "/v1/" + path));
         if (token.isEmpty()) return request;
-        if (!token.matches("[!-~]+")) throw new IOException("the token has other characters than such a token can have");
+        if (!token.matches("[!-~]+")) throw new IOException("the token contains invalid characters");
         return request.header("X-Vault-Token", token);
     }
 
@@ -105,7 +105,7 @@ final class KmsConnection implements AutoCloseable {
             HttpResponse<byte[]> done = response.get(left.toNanos(), TimeUnit.NANOSECONDS);
             return new Response(done.statusCode(), document(done.body()));
         } catch (TimeoutException silent) {
-            throw new HttpTimeoutException("no response in time");
+            throw new HttpTimeoutException("timed out");
         } catch (ExecutionException failed) {
             if (failed.getCause() instanceof IOException known) throw known;
             throw new IOException("the call failed: " + failed.getCause(), failed);

@@ -43,7 +43,7 @@ final class KmsLogin {
 
     private String locked(Deadline deadline, Step step) throws IOException {
         try {
-            if (!lock.tryLock(deadline.left().toNanos(), TimeUnit.NANOSECONDS)) throw new IOException("another login takes too long");
+            if (!lock.tryLock(deadline.left().toNanos(), TimeUnit.NANOSECONDS)) throw new IOException("timed out waiting for a concurrent login");
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted");
@@ -80,9 +80,9 @@ final class KmsLogin {
         }
         Response response = connection.post("auth/approle/login",
                 new JsonObject().put("role_id", credentials.role()).put("secret_id", secret), "", deadline);
-        if (response.mayPass()) throw new IOException("no login: " + response.problem());
+        if (response.mayPass()) throw new IOException("login failed: " + response.problem());
         if (!response.isOk()) {
-            LOG.error("the key management service refuses the login with role_id and secret_id: {}", response.problem());
+            LOG.error("the KMS rejected the login with role_id and secret_id: {}", response.problem());
             throw S3Error.INTERNAL_ERROR.failure();
         }
         token = response.part("auth").getFieldsOrDefault("client_token", Value.getDefaultInstance()).getStringValue();
@@ -105,11 +105,11 @@ final class KmsLogin {
             if (response.isOk()) {
                 renewAfter(response.part("auth"));
             } else if (response.mayPass()) {
-                throw new IOException("the token was not renewed: " + response.problem());
+                throw new IOException("token renewal failed: " + response.problem());
             } else if (!credentials.role().isEmpty()) {
                 logIn(deadline);
             } else {
-                if (response.status() == FORBIDDEN) LOG.error("the key management service refuses the token: {}", response.problem());
+                if (response.status() == FORBIDDEN) LOG.error("the KMS rejected the token: {}", response.problem());
                 renewAfter(Struct.getDefaultInstance());
             }
         });

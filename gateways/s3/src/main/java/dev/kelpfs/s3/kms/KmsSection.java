@@ -29,11 +29,11 @@ public final class KmsSection {
         try {
             JsonFormat.parser().merge(identities, document);
         } catch (InvalidProtocolBufferException otherText) {
-            throw new ConfigurationException("this is no JSON: " + otherText.getMessage(), otherText);
+            throw new ConfigurationException("invalid JSON: " + otherText.getMessage(), otherText);
         }
         Struct section = document.getFieldsOrDefault(NAME, Value.getDefaultInstance()).getStructValue();
         if (section.getFieldsOrDefault("buckets", Value.getDefaultInstance()).getStructValue().getFieldsCount() > 0) {
-            throw new ConfigurationException("kms.buckets is refused: all buckets have the keys of kms.default_provider");
+            throw new ConfigurationException("kms.buckets is not supported; all buckets use the keys of kms.default_provider");
         }
         Map<String, String> settings = new HashMap<>();
         Set<String> providers =

@@ -80,17 +80,16 @@ public record KmsSettings(
         String type = configuration.text(section + "type", "");
         if (type.equals(SERVER)) return Optional.empty();
         if (!TRANSIT.contains(type)) {
-            throw new ConfigurationException(section + "type must be openbao, vault or server, got \"" + type + "\" from "
-                    + configuration.origin(section + "type") + "; other key management services cannot be used yet");
+            throw new ConfigurationException(section + "type must be openbao, vault or server, got \"" + type + "\" from " + configuration.origin(section + "type") + "; other KMS providers are not supported yet");
         }
         URI address = address(configuration, section);
         String mount = configuration.text(section + "transit_path", "transit").replaceAll("^/+|/+$", "");
         if (!mount.matches("[A-Za-z0-9_-][A-Za-z0-9_.-]*(/[A-Za-z0-9_-][A-Za-z0-9_.-]*)*")) {
-            throw new ConfigurationException(section + "transit_path must be a path as in transit, got \"" + mount + "\"");
+            throw new ConfigurationException(section + "transit_path must be a mount path such as transit, got \"" + mount + "\"");
         }
         String key = configuration.text(section + "default_key", "");
         if (!key.isEmpty() && KeyNames.of(key).isEmpty()) {
-            throw new ConfigurationException(section + "default_key must be the name of a key, got \"" + key + "\"");
+            throw new ConfigurationException(section + "default_key must be a key name, got \"" + key + "\"");
         }
         long seconds = configuration.integer(section + "request_timeout", 5);
         if (seconds < 1 || seconds > MOST_SECONDS) {
@@ -124,7 +123,7 @@ public record KmsSettings(
         } catch (URISyntaxException wrong) {
             // Reported below.
         }
-        throw new ConfigurationException(section + "address must be a URL as in https://bao.example.com:8200, got \"" + text + "\"");
+        throw new ConfigurationException(section + "address must be a URL such as https://bao.example.com:8200, got \"" + text + "\"");
     }
 
     private static Credentials credentials(Configuration configuration, String section, TextFileReader files)
@@ -134,11 +133,10 @@ public record KmsSettings(
         String file = configuration.text(setting + "_file", "");
         String text = configuration.text(setting, "");
         if (file.isEmpty() == text.isEmpty()) {
-            throw new ConfigurationException("set either " + setting + "_file or " + setting + ", by which " + section + "address knows"
-                    + " this gateway" + (role.isEmpty() ? ", or role_id with its secret_id" : ""));
+            throw new ConfigurationException("to authenticate to " + section + "address, set exactly one of " + setting + "_file and " + setting + (role.isEmpty() ? ", or use role_id with secret_id" : ""));
         }
         Secret secret = file.isEmpty() ? () -> text : () -> files.read(LocalPath.of(file))
-                .map(String::strip).orElseThrow(() -> new IOException("the file " + file + " of " + setting + "_file does not exist"));
+                .map(String::strip).orElseThrow(() -> new IOException(setting + "_file refers to " + file + ", which does not exist"));
         return new Credentials(role, secret);
     }
 
@@ -153,7 +151,7 @@ public record KmsSettings(
         }
         boolean isSecure = address.getScheme().equals("https");
         if (!isSecure && !settings.isEmpty()) {
-            throw new ConfigurationException(section + "address begins with http://, but there are settings for TLS; make it https://");
+            throw new ConfigurationException(section + "address starts with http://, but TLS settings are present; use https://");
         }
         settings.put(Configuration.variable("https.client.enabled"), Boolean.toString(isSecure));
         for (String key : List.of("tls.min_version", "tls.max_version", "tls.cipher_suites")) {

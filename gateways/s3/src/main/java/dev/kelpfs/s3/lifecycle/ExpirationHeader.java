@@ -56,7 +56,7 @@ public final class ExpirationHeader {
                     .flatMap(latest -> describe(rules(document), latest));
         } catch (IOException | S3Exception failed) {
             // The request itself has succeeded.
-            LOG.warn("the lifecycle rules of bucket {} are not known: {}", call.bucket(), failed.getMessage());
+            LOG.warn("cannot read the lifecycle rules of bucket {}: {}", call.bucket(), failed.getMessage());
             return Optional.empty();
         }
     }

@@ -34,7 +34,7 @@ public final class LifecycleHandlers {
     public Response put(S3Call call) throws IOException {
         String size = call.header(LEAST_SIZE);
         if (!size.isEmpty() && !size.equals(FOR_ALL_CLASSES)) {
-            throw S3Error.NOT_IMPLEMENTED.failure(LEAST_SIZE + " can only be " + FOR_ALL_CLASSES + ", got " + size);
+            throw S3Error.NOT_IMPLEMENTED.failure(LEAST_SIZE + " must be " + FOR_ALL_CLASSES + ", got " + size);
         }
         ByteString document = stored(call.document());
         settings.change(call.bucket(), entry -> entry.putExtended(ATTRIBUTE, document));

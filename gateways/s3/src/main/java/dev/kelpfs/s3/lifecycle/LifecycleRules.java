@@ -34,7 +34,7 @@ final class LifecycleRules {
         List<XmlElement> elements = elements(document);
         List<LifecycleRule> rules = rules(elements);
         if (elements.stream().allMatch(rule -> rule.child("Filter").isPresent() || rule.child("Prefix").isPresent())) return rules;
-        throw S3Error.MALFORMED_XML.failure("a rule has a Filter; an empty one means all objects");
+        throw S3Error.MALFORMED_XML.failure("a rule requires a Filter; use an empty one to match all objects");
     }
 
     /** The same for the rules of a bucket. SeaweedFS stored some without a filter too; they are for all objects. */
@@ -62,7 +62,7 @@ final class LifecycleRules {
         String id = element.text("ID");
         if (id.length() > MAX_ID_CHARACTERS) throw S3Error.INVALID_ARGUMENT.failure("ID length should not exceed allowed limit of 255");
         String status = element.text("Status");
-        if (!status.equals("Enabled") && !status.equals("Disabled")) throw S3Error.MALFORMED_XML.failure("Status is Enabled or Disabled");
+        if (!status.equals("Enabled") && !status.equals("Disabled")) throw S3Error.MALFORMED_XML.failure("Status must be Enabled or Disabled");
         Optional<XmlElement> expiration = element.child("Expiration");
         Optional<XmlElement> noncurrent = element.child("NoncurrentVersionExpiration");
         Optional<XmlElement> abort = element.child("AbortIncompleteMultipartUpload");
@@ -83,12 +83,12 @@ final class LifecycleRules {
         List<Transition> all = new ArrayList<>();
         for (XmlElement each : rule.children(TRANSITION)) {
             if (each.child("Days").isPresent() == each.child("Date").isPresent()) {
-                throw S3Error.MALFORMED_XML.failure("a Transition has either Days or Date");
+                throw S3Error.MALFORMED_XML.failure("a Transition must have either Days or Date");
             }
             all.add(new Transition(storageClass(each), false, daysFromZero(each, "Days"), date(each), 0));
         }
         for (XmlElement each : rule.children(NONCURRENT_TRANSITION)) {
-            if (each.child("NoncurrentDays").isEmpty()) throw S3Error.MALFORMED_XML.failure(NONCURRENT_TRANSITION + " has NoncurrentDays");
+            if (each.child("NoncurrentDays").isEmpty()) throw S3Error.MALFORMED_XML.failure(NONCURRENT_TRANSITION + " requires NoncurrentDays");
             all.add(new Transition(storageClass(each), true, daysFromZero(each, "NoncurrentDays"), Optional.empty(), kept(each)));
         }
         long different = all.stream().map(each -> each.storageClass() + each.isOfNoncurrent()).distinct().count();
@@ -99,7 +99,7 @@ final class LifecycleRules {
     private static String storageClass(XmlElement transition) {
         String name = transition.text("StorageClass");
         if (Transition.isPossible(name)) return name;
-        throw S3Error.MALFORMED_XML.failure("objects cannot move to the StorageClass \"" + name + "\"");
+        throw S3Error.MALFORMED_XML.failure("objects cannot transition to StorageClass \"" + name + "\"");
     }
 
     private static long daysFromZero(XmlElement transition, String name) {
@@ -113,30 +113,29 @@ final class LifecycleRules {
         for (Transition each : rule.transitions()) {
             long end = each.isOfNoncurrent() ? rule.noncurrent().days() : rule.expiration().days();
             if (end == 0 || each.date().isPresent() || each.days() < end) continue;
-            throw S3Error.INVALID_ARGUMENT.failure("the days of an expiration must be more than those of a transition in the same rule, "
-                    + "got " + end + " and " + each.days());
+            throw S3Error.INVALID_ARGUMENT.failure("expiration days must be greater than transition days in the same rule, got " + end + " and " + each.days());
         }
     }
 
     private static Expiration expiration(XmlElement element) {
         if (element.children().size() != 1) {
-            throw S3Error.MALFORMED_XML.failure("Expiration has either Days, Date or ExpiredObjectDeleteMarker");
+            throw S3Error.MALFORMED_XML.failure("Expiration must have exactly one of Days, Date and ExpiredObjectDeleteMarker");
         }
         String removesMarkers = element.text("ExpiredObjectDeleteMarker");
         if (!List.of("", "true", "false").contains(removesMarkers)) {
-            throw S3Error.MALFORMED_XML.failure("ExpiredObjectDeleteMarker is true or false, got " + removesMarkers);
+            throw S3Error.MALFORMED_XML.failure("ExpiredObjectDeleteMarker must be true or false, got " + removesMarkers);
         }
         return new Expiration(days(element, "Days"), date(element), removesMarkers.equals("true"));
     }
 
     private static long abortDays(XmlElement element) {
         if (element.child("DaysAfterInitiation").isPresent()) return days(element, "DaysAfterInitiation");
-        throw S3Error.MALFORMED_XML.failure("AbortIncompleteMultipartUpload has DaysAfterInitiation");
+        throw S3Error.MALFORMED_XML.failure("AbortIncompleteMultipartUpload requires DaysAfterInitiation");
     }
 
     private static Noncurrent noncurrent(XmlElement element) {
         Noncurrent noncurrent = new Noncurrent(days(element, "NoncurrentDays"), kept(element));
-        if (noncurrent.equals(Noncurrent.NEVER)) throw S3Error.MALFORMED_XML.failure("NoncurrentVersionExpiration has NoncurrentDays");
+        if (noncurrent.equals(Noncurrent.NEVER)) throw S3Error.MALFORMED_XML.failure("NoncurrentVersionExpiration requires NoncurrentDays");
         return noncurrent;
     }
 
@@ -149,10 +148,10 @@ final class LifecycleRules {
 
     private static Filter filter(XmlElement rule) {
         if (rule.child("Filter").isPresent() && rule.child("Prefix").isPresent()) {
-            throw S3Error.MALFORMED_XML.failure("a rule has either Filter or, in its old form, Prefix");
+            throw S3Error.MALFORMED_XML.failure("a rule cannot have both Filter and the legacy Prefix");
         }
         if (rule.child("Filter").filter(each -> each.children().size() > 1).isPresent()) {
-            throw S3Error.MALFORMED_XML.failure("several conditions of a Filter are inside And");
+            throw S3Error.MALFORMED_XML.failure("multiple Filter conditions must be wrapped in And");
         }
         XmlElement filter = rule.child("Filter").flatMap(each -> each.child("And").or(() -> Optional.of(each))).orElse(rule);
         Map<String, String> tags = new LinkedHashMap<>();
@@ -174,11 +173,11 @@ final class LifecycleRules {
     private static long dayNumber(XmlElement element) {
         long days = number(element);
         if (days <= Integer.MAX_VALUE) return days;
-        throw S3Error.MALFORMED_XML.failure(element.name() + " is at most " + Integer.MAX_VALUE);
+        throw S3Error.MALFORMED_XML.failure(element.name() + " must be at most " + Integer.MAX_VALUE);
     }
 
     private static long number(XmlElement element) {
-        if (!element.text().matches("-?[0-9]{1,18}")) throw S3Error.MALFORMED_XML.failure(element.name() + " is a number");
+        if (!element.text().matches("-?[0-9]{1,18}")) throw S3Error.MALFORMED_XML.failure(element.name() + " must be a number");
         return Long.parseLong(element.text());
     }
 
@@ -190,7 +189,7 @@ final class LifecycleRules {
             if (date.equals(date.truncatedTo(ChronoUnit.DAYS))) return Optional.of(date);
             throw S3Error.INVALID_ARGUMENT.failure("'Date' must be at midnight GMT");
         } catch (DateTimeParseException noDate) {
-            throw S3Error.MALFORMED_XML.failure("Date is a day such as 2026-12-31T00:00:00Z, got " + text);
+            throw S3Error.MALFORMED_XML.failure("Date must be a date such as 2026-12-31T00:00:00Z, got " + text);
         }
     }
 

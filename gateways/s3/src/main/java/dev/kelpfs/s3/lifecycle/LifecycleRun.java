@@ -41,9 +41,9 @@ public final class LifecycleRun {
 
     /** @param day how long one is for the rules */
     public static PeriodicTask start(ObjectTree objects, InstantSource clock, Ticker ticker, Duration day) {
-        if (!day.equals(DAY)) LOG.warn("-s3.lifecycleDay: objects expire sooner than their rules say, as a day has {} s", day.toSeconds());
+        if (!day.equals(DAY)) LOG.warn("-s3.lifecycleDay shortens a day to {} s; objects will expire sooner than their rules specify", day.toSeconds());
         LifecycleRun run = new LifecycleRun(objects, day);
-        return new PeriodicTask("carrying out lifecycle rules", Thread.ofVirtual().name("kelp-s3-lifecycle").factory(), ticker,
+        return new PeriodicTask("applying lifecycle rules", Thread.ofVirtual().name("kelp-s3-lifecycle").factory(), ticker,
                 Duration.ofNanos(day.toNanos() / RUNS_EACH_DAY), () -> run.runAll(clock.instant())).start();
     }
 
@@ -56,7 +56,7 @@ public final class LifecycleRun {
                 return !Thread.currentThread().isInterrupted();
             });
         } catch (IOException | RuntimeException failed) {
-            LOG.error("the buckets cannot be listed for their lifecycle rules: {}", failed.getMessage());
+            LOG.error("cannot list buckets to apply lifecycle rules: {}", failed.getMessage());
         }
         EventOrigin origin = new EventOrigin(EventType.EXPIRY, "lifecycle-" + now.getEpochSecond(), "", "");
         for (Entry bucket : buckets) {
@@ -66,7 +66,7 @@ public final class LifecycleRun {
                 origin.during(() -> run(bucket.getName(), rules.stream().map(rule -> rule.withDay(day)).toList(), now));
             } catch (IOException | RuntimeException failed) {
                 // One odd entry must not end the runs for all buckets.
-                LOG.error("the lifecycle rules of bucket {} were not carried out: {}", bucket.getName(), failed.getMessage());
+                LOG.error("failed to apply the lifecycle rules of bucket {}: {}", bucket.getName(), failed.getMessage());
             }
         }
     }
@@ -78,7 +78,7 @@ public final class LifecycleRun {
         new BucketWalk(objects).forEach(bucket, (key, versions) -> count[0] += expiry.apply(key, versions));
         count[1] = uploads.deleteIf(bucket, (key, begun) -> rules.stream().anyMatch(rule -> rule.aborts(key, begun, now)));
         if (count[0] + count[1] > 0) {
-            LOG.info("lifecycle rules of bucket {}: {} versions and {} unfinished uploads were deleted", bucket, count[0], count[1]);
+            LOG.info("lifecycle rules of bucket {} deleted {} versions and {} incomplete uploads", bucket, count[0], count[1]);
         }
         return count[0] + count[1];
     }

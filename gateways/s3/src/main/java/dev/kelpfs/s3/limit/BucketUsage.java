@@ -81,8 +81,7 @@ final class BucketUsage {
         private void requireRoom(long more) {
             long free = quota - bucket.stored - bucket.reserved + replaced;
             if (more <= free) return;
-            throw S3Error.ACCESS_DENIED.failure("the quota of the bucket is " + quota + " bytes, and " + Math.max(0, free + bytes)
-                    + " are left; delete objects, or have the quota raised by s3.bucket.quota");
+            throw S3Error.ACCESS_DENIED.failure("bucket quota of " + quota + " bytes exceeded (" + Math.max(0, free + bytes) + " bytes free); delete objects or raise the quota with s3.bucket.quota");
         }
 
         void release() {

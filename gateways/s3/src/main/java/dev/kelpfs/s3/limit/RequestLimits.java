@@ -55,7 +55,7 @@ public final class RequestLimits {
         try {
             load();
         } catch (IOException failed) {
-            LOG.error("{} cannot be read, so the old limits still hold: {}", FILE, failed.getMessage());
+            LOG.error("cannot read {}; keeping the previous limits: {}", FILE, failed.getMessage());
         }
     }
 
@@ -67,7 +67,7 @@ public final class RequestLimits {
             try (var content = StoredContent.open(files, file.get(), 0, size)) {
                 JsonFormat.parser().ignoringUnknownFields().merge(new String(content.readAllBytes(), StandardCharsets.UTF_8), read);
             } catch (InvalidProtocolBufferException wrong) {
-                throw new IOException("no valid limits: " + wrong.getMessage(), wrong);
+                throw new IOException("invalid limits: " + wrong.getMessage(), wrong);
             }
         }
         limits = read.build();
@@ -99,7 +99,7 @@ public final class RequestLimits {
         AtomicLong counter = running.computeIfAbsent(scope + name, _ -> new AtomicLong());
         mine.add(new Taken(counter, amount));
         if (counter.addAndGet(amount) <= limit) return;
-        throw S3Error.SLOW_DOWN.failure("Please reduce your request rate: the limit of " + scope + name + " is " + limit);
+        throw S3Error.SLOW_DOWN.failure("Please reduce your request rate: the limit for " + scope + name + " is " + limit);
     }
 
     /** Ends the count of a request, after its response was sent. */

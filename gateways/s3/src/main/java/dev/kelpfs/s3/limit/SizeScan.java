@@ -62,7 +62,7 @@ final class SizeScan {
             after = last.getName();
             attempt = 0;
         }
-        throw S3Error.SLOW_DOWN.failure("the bucket changes too fast to find its size; try again");
+        throw S3Error.SLOW_DOWN.failure("the bucket is changing too fast to compute its size; try again");
     }
 
     /** The next names, up to the first directory. */

@@ -62,7 +62,7 @@ public final class ListingHandlers {
     private ListingPage page(S3Call call, String after, int most) throws IOException {
         objects.requireBucket(call.bucket());
         if (call.parameter("allow-unordered").equals("true") && !call.parameter("delimiter").isEmpty()) {
-            throw S3Error.INVALID_ARGUMENT.failure("allow-unordered and a delimiter exclude each other");
+            throw S3Error.INVALID_ARGUMENT.failure("allow-unordered cannot be combined with a delimiter");
         }
         KeyGroups groups = new KeyGroups(call.parameter("prefix"), call.parameter("delimiter"));
         return ListingPage.of(objects, call.bucket(), new Wanted(groups, after, most));

@@ -35,7 +35,7 @@ public record DefaultRetention(Mode mode, int days, int years) {
         XmlElement retention = rule.get().child("DefaultRetention").orElseThrow(S3Error.MALFORMED_XML::failure);
         Mode mode = Mode.of(retention.text("Mode")).orElseThrow(S3Error.MALFORMED_XML::failure);
         if (retention.child("Days").isPresent() == retention.child("Years").isPresent()) {
-            throw S3Error.MALFORMED_XML.failure("a default retention has either Days or Years");
+            throw S3Error.MALFORMED_XML.failure("a default retention must have either Days or Years");
         }
         return Optional.of(new DefaultRetention(mode, period(retention, "Days", MAX_DAYS), period(retention, "Years", MAX_YEARS)));
     }
@@ -43,7 +43,7 @@ public record DefaultRetention(Mode mode, int days, int years) {
     private static int period(XmlElement retention, String name, int most) {
         if (retention.child(name).isEmpty()) return 0;
         String text = retention.text(name);
-        if (!text.matches("-?[0-9]{1,18}")) throw S3Error.MALFORMED_XML.failure(name + " is a number");
+        if (!text.matches("-?[0-9]{1,18}")) throw S3Error.MALFORMED_XML.failure(name + " must be a number");
         long number = Long.parseLong(text);
         if (number >= 1 && number <= most) return (int) number;
         throw S3Error.INVALID_RETENTION_PERIOD.failure(name + " must be from 1 to " + most + ", got " + text);

@@ -32,7 +32,7 @@ public final class LockHeaders {
         Optional<Retention> retention = mode.map(name -> new Retention(
                 Retention.Mode.of(name).orElseThrow(() -> S3Error.INVALID_ARGUMENT.failure("Unknown wormMode directive.")),
                 Retention.time(until.orElseThrow()).orElseThrow(() -> S3Error.INVALID_ARGUMENT.failure(
-                        UNTIL + " must be a time such as 2030-12-31T00:00:00Z"))).requireFuture(now));
+                        UNTIL + " must be a timestamp such as 2030-12-31T00:00:00Z"))).requireFuture(now));
         return new ObjectLock(retention, hold.map(LockHeaders::isOn));
     }
 

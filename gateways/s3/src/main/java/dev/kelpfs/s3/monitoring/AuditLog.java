@@ -115,9 +115,9 @@ public final class AuditLog implements AutoCloseable {
                 batch.clear();
                 isLost = false;
                 long lost = dropped.getAndSet(0);
-                if (lost > 0) LOG.error("{} records of the audit log were lost, because its target was out of reach for too long", lost);
+                if (lost > 0) LOG.error("dropped {} audit records because the target was unreachable for too long", lost);
             } catch (IOException failed) {
-                if (!isLost) LOG.error("the audit log cannot be written, so records wait: {}", failed.getMessage());
+                if (!isLost) LOG.error("cannot write the audit log; queueing records: {}", failed.getMessage());
                 isLost = true;
                 if (closed || !pause()) return;
             } catch (InterruptedException closing) {

@@ -26,7 +26,7 @@ public record AuditSettings(String file, String host, int port, String tagPrefix
         try {
             JsonFormat.parser().merge(json, fields);
         } catch (InvalidProtocolBufferException wrong) {
-            throw new IllegalArgumentException("no JSON: " + wrong.getMessage(), wrong);
+            throw new IllegalArgumentException("invalid JSON: " + wrong.getMessage(), wrong);
         }
         String network = text(fields, "fluent_network");
         if (!network.isEmpty() && !network.equals("tcp")) throw new IllegalArgumentException("fluent_network must be tcp, got " + network);

@@ -58,10 +58,10 @@ public final class BucketSizes {
     /** Registers the metrics. @param masters asked in turn until one answers */
     public static void register(PrometheusRegistry registry, RpcChannels channels, List<ServerAddress> masters, Ticker ticker) {
         BucketSizes sizes = new BucketSizes(() -> ask(channels, masters), ticker);
-        sizes.register(registry, "size_bytes", "bytes stored in the bucket, without further copies", size -> size.bytes);
-        sizes.register(registry, "physical_size_bytes", "bytes on all disks, with copies and what is not cleaned up yet",
+        sizes.register(registry, "size_bytes", "logical bytes stored in the bucket, excluding replication", size -> size.bytes);
+        sizes.register(registry, "physical_size_bytes", "physical bytes on all disks, including replicas and garbage not yet vacuumed",
                 size -> size.bytesOnDisks);
-        sizes.register(registry, "object_count", "files on volume servers; a large object has several", size -> size.files);
+        sizes.register(registry, "object_count", "number of files on volume servers; a large object counts as several", size -> size.files);
     }
 
     private void register(PrometheusRegistry registry, String name, String help, ToLongFunction<Size> value) {
@@ -75,7 +75,7 @@ public final class BucketSizes {
                 return SeaweedGrpc.newBlockingStub(channels.to(master)).withDeadlineAfter(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                         .volumeList(VolumeListRequest.getDefaultInstance()).getTopologyInfo();
             } catch (StatusRuntimeException unreachable) {
-                LOG.debug("master {} does not tell the sizes of buckets", master, unreachable);
+                LOG.debug("cannot get bucket sizes from master {}", master, unreachable);
             }
         }
         return TopologyInfo.getDefaultInstance();

@@ -45,14 +45,14 @@ public final class Monitor {
         this.ticker = ticker;
         this.log = log;
         this.listeners = List.copyOf(listeners);
-        requests = counter(registry, "request_total", "requests answered", "type", "code", "bucket");
-        received = counter(registry, "bucket_traffic_received_bytes_total", "bytes in the bodies of requests", "bucket");
-        uploaded = counter(registry, "uploaded_objects", "objects stored", "bucket");
-        deleted = counter(registry, "deleted_objects", "objects deleted", "bucket");
-        seconds = Histogram.builder().name(PREFIX + "request_seconds").help("time from the head of a request to that of its response")
+        requests = counter(registry, "request_total", "number of requests handled", "type", "code", "bucket");
+        received = counter(registry, "bucket_traffic_received_bytes_total", "bytes received in request bodies", "bucket");
+        uploaded = counter(registry, "uploaded_objects", "number of objects uploaded", "bucket");
+        deleted = counter(registry, "deleted_objects", "number of objects deleted", "bucket");
+        seconds = Histogram.builder().name(PREFIX + "request_seconds").help("time from receiving the request headers to sending the response headers")
                 .classicOnly().classicExponentialUpperBounds(FIRST_BUCKET_SECONDS, 2, BUCKETS).withoutExemplars()
                 .labelNames("type", "bucket").register(registry);
-        Gauge all = Gauge.builder().name(PREFIX + "in_flight_requests").help("requests that are being handled").withoutExemplars()
+        Gauge all = Gauge.builder().name(PREFIX + "in_flight_requests").help("number of requests in flight").withoutExemplars()
                 .labelNames("type").register(registry);
         running = Stream.concat(METHODS.stream(), Stream.of(OTHER)).collect(Collectors.toUnmodifiableMap(name -> name, all::labelValues));
     }

@@ -86,7 +86,7 @@ public final class RefusedRequests implements Monitor.Listener, AutoCloseable {
                 try {
                     store(next);
                 } catch (IOException away) {
-                    LOG.debug("the refused request {} is not kept: {}", next.id, away.getMessage());
+                    LOG.debug("failed to store rejected request {}: {}", next.id, away.getMessage());
                 }
             }
         } catch (InterruptedException closing) {

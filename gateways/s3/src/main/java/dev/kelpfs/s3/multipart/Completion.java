@@ -114,7 +114,7 @@ public final class Completion {
         int last = 0;
         for (XmlElement each : wanted) {
             boolean isPart = each.text("PartNumber").matches("[0-9]{1,9}") && !each.text("ETag").isEmpty();
-            if (!isPart) throw S3Error.MALFORMED_XML.failure("a part has a PartNumber and an ETag");
+            if (!isPart) throw S3Error.MALFORMED_XML.failure("each part requires a PartNumber and an ETag");
             int number = (int) Math.min(Integer.MAX_VALUE, Numbers.atLeast(1, "PartNumber", each.text("PartNumber")));
             if (number <= last) throw S3Error.INVALID_PART_ORDER.failure();
             last = number;
@@ -125,7 +125,7 @@ public final class Completion {
                 if (all.get(i).content().etag().equals(etag)) found = all.get(i);
             }
             if (found == null) {
-                throw S3Error.INVALID_PART.failure("part " + number + " with the ETag \"" + etag + "\" was not uploaded")
+                throw S3Error.INVALID_PART.failure("part " + number + " with ETag \"" + etag + "\" was not uploaded")
                         .with("UploadId", call.parameter("uploadId")).with("PartNumber", number).with("ETag", etag);
             }
             CompletionChecks.requirePart(found, each, declared, needsChecksums);
@@ -133,8 +133,7 @@ public final class Completion {
         }
         for (Part part : parts.subList(0, parts.size() - 1)) {
             if (part.content().bytes() >= MIN_PART_BYTES) continue;
-            throw S3Error.ENTITY_TOO_SMALL.failure("every part but the last has at least " + MIN_PART_BYTES + " bytes; part "
-                    + part.number() + " has " + part.content().bytes()).with("ProposedSize", part.content().bytes())
+            throw S3Error.ENTITY_TOO_SMALL.failure("every part except the last must be at least " + MIN_PART_BYTES + " bytes; part " + part.number() + " has " + part.content().bytes()).with("ProposedSize", part.content().bytes())
                     .with("MinSizeAllowed", MIN_PART_BYTES).with("PartNumber", part.number()).with("ETag", part.content().etag());
         }
         return parts;

@@ -42,7 +42,7 @@ final class CompletionChecks {
     static void requirePart(Part part, XmlElement wanted, Optional<DeclaredChecksum> declared, boolean needsChecksum) {
         Optional<ObjectChecksum> stored = part.checksum();
         if (declared.isPresent() && stored.map(ObjectChecksum::algorithm).filter(declared.get().algorithm()::equals).isEmpty()) {
-            throw S3Error.INVALID_PART.failure("part " + part.number() + " has no checksum of the kind " + declared.get().algorithm());
+            throw S3Error.INVALID_PART.failure("part " + part.number() + " has no " + declared.get().algorithm() + " checksum");
         }
         for (ChecksumAlgorithm algorithm : ChecksumAlgorithm.values()) {
             String sent = wanted.text(algorithm.element());
@@ -53,20 +53,19 @@ final class CompletionChecks {
             if (sent.isEmpty()) continue;
             String actual = stored.filter(sum -> sum.algorithm() == algorithm).map(ObjectChecksum::value)
                     .orElseThrow(() -> notStored(part, algorithm));
-            if (!actual.equals(sent)) throw S3Error.INVALID_PART.failure("part " + part.number() + " has another checksum than " + sent);
+            if (!actual.equals(sent)) throw S3Error.INVALID_PART.failure("the checksum of part " + part.number() + " does not match " + sent);
         }
     }
 
     private static RuntimeException notStored(Part part, ChecksumAlgorithm algorithm) {
-        return S3Error.INVALID_REQUEST.failure("part " + part.number() + " was uploaded without a " + algorithm
-                + " checksum, so that of the request cannot be verified; name the algorithm when you create the upload");
+        return S3Error.INVALID_REQUEST.failure("part " + part.number() + " was uploaded without a " + algorithm + " checksum, so the one in the request cannot be verified;" + " specify the algorithm when creating the upload");
     }
 
     /** Checks the whole object. @throws dev.kelpfs.s3.protocol.S3Exception BadDigest, InvalidRequest */
     static void requireWhole(S3Call call, StoredObject object, List<Part> parts) {
         String size = call.header("x-amz-mp-object-size");
         if (!size.isEmpty() && Numbers.atLeast(0, "x-amz-mp-object-size", size) != object.bytes()) {
-            throw S3Error.INVALID_REQUEST.failure("x-amz-mp-object-size is " + size + ", the parts have " + object.bytes() + " bytes");
+            throw S3Error.INVALID_REQUEST.failure("x-amz-mp-object-size is " + size + ", but the parts total " + object.bytes() + " bytes");
         }
         Optional<ObjectChecksum> known = ObjectAttributes.checksum(object.entry().getExtendedMap());
         String type = call.header(TYPE);

@@ -48,7 +48,7 @@ public final class PartCopy {
             from = Long.parseLong(bounds.group(1));
             long last = Long.parseLong(bounds.group(2));
             if (last < from || last >= source.bytes()) {
-                throw S3Error.INVALID_RANGE.failure("the source has " + source.bytes() + " bytes, so it has no range " + range)
+                throw S3Error.INVALID_RANGE.failure("the source has " + source.bytes() + " bytes, so range " + range + " is not satisfiable")
                         .with("RangeRequested", range).with("ActualObjectSize", source.bytes());
             }
             count = last - from + 1;

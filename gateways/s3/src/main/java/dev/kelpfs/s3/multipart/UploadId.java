@@ -29,7 +29,7 @@ final class UploadId {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(key.getBytes(StandardCharsets.UTF_8)));
         } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("every Java platform has SHA-1", missing);
+            throw new IllegalStateException("every JVM must support SHA-1", missing);
         }
     }
 }

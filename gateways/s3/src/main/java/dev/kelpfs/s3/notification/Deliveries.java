@@ -49,7 +49,7 @@ public final class Deliveries implements AutoCloseable {
                 try {
                     apply(definitions.all());
                 } catch (IOException | RuntimeException unreachable) {
-                    LOG.warn("the targets of events cannot be read, so the old ones stay: {}", unreachable.getMessage());
+                    LOG.warn("cannot read the event targets; keeping the previous ones: {}", unreachable.getMessage());
                 }
             }
         } catch (InterruptedException closing) {
@@ -59,7 +59,7 @@ public final class Deliveries implements AutoCloseable {
 
     private void apply(List<TargetDefinition> all) {
         if (all.size() > MOST_TARGETS) {
-            LOG.error("there are {} targets of events; only the first {} get any", all.size(), MOST_TARGETS);
+            LOG.error("{} event targets are defined; only the first {} receive events", all.size(), MOST_TARGETS);
         }
         List<TargetDefinition> wanted = all.subList(0, Math.min(all.size(), MOST_TARGETS));
         running.entrySet().removeIf(each -> {

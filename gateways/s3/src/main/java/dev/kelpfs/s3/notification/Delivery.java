@@ -82,12 +82,12 @@ final class Delivery implements AutoCloseable {
             try {
                 files.follow(readNanos, this::next);
             } catch (ForgottenChangesException late) {
-                LOG.error("events for target {} are lost: it took none for so long that the filer has forgotten the changes after {} ({})",
+                LOG.error("events for target {} were lost: it accepted none for so long that the filer discarded the" + " changes after {} ({})",
                         definition.id(), readNanos, late.getMessage());
                 forget();
             } catch (IOException | RuntimeException away) {
                 if (Thread.interrupted()) throw new InterruptedException();
-                report("the changes cannot be read: " + away.getMessage());
+                report("cannot read the change log: " + away.getMessage());
             }
         }
 
@@ -99,7 +99,7 @@ final class Delivery implements AutoCloseable {
                 readNanos = 0;
             } catch (IOException | RuntimeException away) {
                 if (Thread.interrupted()) throw new InterruptedException();
-                report("the rules cannot be read: " + away.getMessage());
+                report("cannot read the rules: " + away.getMessage());
             }
         }
 
@@ -108,7 +108,7 @@ final class Delivery implements AutoCloseable {
                 if (message.hasEventNotification()) take(message);
             } catch (InterruptedException stopping) {
                 Thread.currentThread().interrupt();
-                throw new InterruptedIOException("the delivery of events stops");
+                throw new InterruptedIOException("event delivery is stopping");
             }
             lanes.passed(message.getTsNs());
             readNanos = message.getTsNs();
@@ -146,7 +146,7 @@ final class Delivery implements AutoCloseable {
                     try {
                         if (!write(false)) return true;
                     } catch (IOException | RuntimeException unreachable) {
-                        report("the position cannot be stored: " + unreachable.getMessage());
+                        report("cannot store the checkpoint: " + unreachable.getMessage());
                     }
                 }
             } catch (InterruptedException stopping) {
@@ -234,7 +234,7 @@ final class Delivery implements AutoCloseable {
     }
 
     private void report(String problem) {
-        if (!problem.equals(reported)) LOG.warn("events for target {} wait: {}", definition.id(), problem);
+        if (!problem.equals(reported)) LOG.warn("delivery to event target {} is stalled: {}", definition.id(), problem);
         reported = problem;
     }
 
@@ -243,7 +243,7 @@ final class Delivery implements AutoCloseable {
         isClosed = true;
         thread.interrupt();
         try {
-            if (!thread.join(STOP_LIMIT)) LOG.warn("the delivery of events to {} does not stop", definition.id());
+            if (!thread.join(STOP_LIMIT)) LOG.warn("timed out stopping event delivery to {}", definition.id());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }

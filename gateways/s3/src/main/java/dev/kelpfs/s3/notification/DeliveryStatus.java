@@ -46,7 +46,7 @@ public record DeliveryStatus(String target, String kind, String place, Optional<
         String position = delivery.map(record -> text(record, DeliveryRecord.POSITION)).orElse("");
         Optional<Duration> behind = position.matches(NUMBER)
                 ? Optional.of(Duration.ofNanos(Math.max(0, latestNanos - Long.parseLong(position)))) : Optional.empty();
-        String problem = delivery.map(record -> text(record, DeliveryRecord.PROBLEM)).orElse("no gateway sends anything yet");
+        String problem = delivery.map(record -> text(record, DeliveryRecord.PROBLEM)).orElse("no gateway has started delivery yet");
         try {
             TargetDefinition definition = new TargetDefinitions(files).read(file);
             return new DeliveryStatus(target, definition.kind(), place(definition), behind, problem);

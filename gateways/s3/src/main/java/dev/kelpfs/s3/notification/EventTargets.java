@@ -7,7 +7,7 @@ import java.io.IOException;
 public interface EventTargets {
     /** For programs that send no events. */
     EventTargets NONE = definition -> {
-        throw new IOException("this program sends no events");
+        throw new IOException("event delivery is not available in this process");
     };
 
     /**

@@ -142,7 +142,7 @@ final class Lanes implements AutoCloseable {
                     ticker.sleep(Duration.ofNanos(FIRST_PAUSE_NANOS << refusals));
                     return false;
                 }
-                LOG.error("target {} does not take the event of {}, which is left out: {}", name, message.key, refused.getMessage());
+                LOG.error("target {} rejected the event for {}; dropping it: {}", name, message.key, refused.getMessage());
                 return true;
             } catch (GoneException gone) {
                 failed(start, gone, Long.MAX_VALUE >> 1);
@@ -170,7 +170,7 @@ final class Lanes implements AutoCloseable {
             problem = "";
             pauseNanos = 0;
         }
-        LOG.info("target {} takes events again", name);
+        LOG.info("target {} is accepting events again", name);
     }
 
     /** @param start when the message was sent: failures of others that were sent at the same time do not make the pause longer */
@@ -185,7 +185,7 @@ final class Lanes implements AutoCloseable {
                     : Math.clamp(pauseNanos * PAUSE_FACTOR, FIRST_PAUSE_NANOS, longestPause);
             if (!isFirst) return;
         }
-        LOG.warn("events for target {} wait, and nothing is lost: {}", name, reason);
+        LOG.warn("delivery to event target {} is stalled; events are retained: {}", name, reason);
     }
 
     /** Stops at once. The gateway that continues sends the remaining events. */

@@ -85,7 +85,7 @@ public final class NotificationStreams implements AutoCloseable {
 
         @Override
         public void next(SubscribeMetadataResponse message) throws IOException {
-            if (isOver()) throw new InterruptedIOException("the client has to ask again");
+            if (isOver()) throw new InterruptedIOException("the stream has ended; the client must reconnect");
             for (ObjectEvent event : changes.of(message)) {
                 boolean isWanted = event.bucket().equals(bucket.getName()) && rule.wants(event.type(), event.key());
                 if (isWanted) write((event.heard(bucket) + "\n").getBytes(StandardCharsets.UTF_8));
@@ -100,7 +100,7 @@ public final class NotificationStreams implements AutoCloseable {
                 writtenNanos = ticker.nanos();
             } catch (InterruptedException closing) {
                 Thread.currentThread().interrupt();
-                throw new InterruptedIOException("the gateway stops");
+                throw new InterruptedIOException("the gateway is shutting down");
             } catch (IOException gone) {
                 failure = gone;
                 throw gone;
@@ -126,7 +126,7 @@ public final class NotificationStreams implements AutoCloseable {
     }
 
     private void write(Listener listener) throws IOException {
-        if (!free.tryAcquire()) throw S3Error.SLOW_DOWN.failure("there are " + MOST + " clients already that listen to this gateway");
+        if (!free.tryAcquire()) throw S3Error.SLOW_DOWN.failure("this gateway already has the maximum of " + MOST + " listeners");
         Thread self = Thread.currentThread();
         threads.add(self);
         try {

@@ -27,7 +27,7 @@ public record TargetDefinition(String id, Map<String, String> settings, long cre
         try {
             JsonFormat.parser().merge(json, object);
         } catch (InvalidProtocolBufferException wrong) {
-            throw new IOException("the definition of the target " + id + " is no JSON object: " + wrong.getMessage(), wrong);
+            throw new IOException("the definition of target " + id + " is not a JSON object: " + wrong.getMessage(), wrong);
         }
         Map<String, String> settings = new LinkedHashMap<>();
         object.getFieldsMap().forEach((name, value) -> settings.put(name, text(value)));

@@ -36,7 +36,7 @@ record TargetDefinitions(FileTree files) {
             try {
                 definitions.add(read(file));
             } catch (IOException wrong) {
-                LOG.error("events are not sent to a target: {}", wrong.getMessage());
+                LOG.error("skipping an unreadable event target: {}", wrong.getMessage());
             }
         }
         return definitions;
@@ -59,14 +59,14 @@ record TargetDefinitions(FileTree files) {
                 : files.find(DIRECTORY.child(name.get().id() + END));
         Optional<TargetDefinition> definition = file.isEmpty() ? Optional.empty() : Optional.of(read(file.get()));
         if (definition.isEmpty() || (!name.get().kind().isEmpty() && !definition.get().kind().equals(name.get().kind()))) {
-            throw refused(arn, "there is no target " + arn + "; s3.events in weed shell lists them, and defines new ones");
+            throw refused(arn, "target " + arn + " does not exist; use s3.events in weed shell to list and define targets");
         }
         try {
             opener.open(definition.get()).close();
         } catch (IOException unusable) {
             // The reason can have an address that is a secret.
-            LOG.warn("no rule may name the target {}: {}", name.get().id(), unusable.getMessage());
-            throw refused(arn, "nothing can be sent to " + arn + "; s3.events in weed shell says why");
+            LOG.warn("rejecting a rule for unusable target {}: {}", name.get().id(), unusable.getMessage());
+            throw refused(arn, "target " + arn + " is unusable; run s3.events in weed shell for details");
         }
     }
 

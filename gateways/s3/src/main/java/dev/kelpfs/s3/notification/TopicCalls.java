@@ -74,8 +74,7 @@ public record TopicCalls(Topics topics) {
                 }
                 yield answer(call, requestId, result -> { });
             }
-            default -> throw IamError.NOT_IMPLEMENTED.failure("there is no action " + call.action + " of sns here; an operator connects a"
-                    + " topic with a program by s3.events in weed shell");
+            default -> throw IamError.NOT_IMPLEMENTED.failure("sns action " + call.action + " is not supported; an operator connects a topic to an endpoint with s3.events in weed shell");
         };
     }
 
@@ -94,7 +93,7 @@ public record TopicCalls(Topics topics) {
     /** Tools such as Terraform set attributes that a topic does not need to what they are anyway. */
     private static void requireOff(String attribute, String value) {
         if (OFF.contains(value)) return;
-        throw wrong("topics have no attribute " + attribute + " here, only " + POLICY);
+        throw wrong("topic attribute " + attribute + " is not supported; only " + POLICY + " is");
     }
 
     /** What holds without a policy, in the words of AWS: the account of the topic decides by its own rights. */
@@ -118,7 +117,7 @@ public record TopicCalls(Topics topics) {
     private String existing(Call call, Name topic) throws IOException {
         Optional<String> policy = topics.policy(topic);
         require(call, topic, policy.orElse(""));
-        return policy.orElseThrow(() -> new IamException("NotFound", 404, "there is no topic " + topic.arn()));
+        return policy.orElseThrow(() -> new IamException("NotFound", 404, "topic " + topic.arn() + " does not exist"));
     }
 
     private void require(Call call, Name topic, String policy) {
@@ -131,8 +130,8 @@ public record TopicCalls(Topics topics) {
     private Name create(Call call) throws IOException {
         String name = call.form.required("Name");
         Name topic = Name.parse(new Name(Topics.account(call.caller), name).arn())
-                .orElseThrow(() -> wrong("Name has at most 256 letters, digits, - and _, got " + name));
-        if (!call.form.forms("Tags").isEmpty()) throw wrong("topics have no tags here");
+                .orElseThrow(() -> wrong("Name must be at most 256 letters, digits, - and _, got " + name));
+        if (!call.form.forms("Tags").isEmpty()) throw wrong("topic tags are not supported");
         String policy = "";
         for (int i = 1; call.form.has("Attributes.entry." + i + ".key"); i++) {
             String key = call.form.text("Attributes.entry." + i + ".key");
@@ -144,7 +143,7 @@ public record TopicCalls(Topics topics) {
         Optional<String> known = topics.policy(topic);
         if (known.isEmpty()) topics.put(topic, policy);
         else if (!policy.isEmpty() && !policy.equals(known.get())) {
-            throw wrong("the topic " + name + " exists with another policy, which SetTopicAttributes changes");
+            throw wrong("topic " + name + " already exists with a different policy; use SetTopicAttributes to change it");
         }
         return topic;
     }
@@ -155,7 +154,7 @@ public record TopicCalls(Topics topics) {
             Policy.parse(policy).requirePossible();
             return policy;
         } catch (IllegalArgumentException wrong) {
-            throw wrong("the policy is not valid: " + wrong.getMessage());
+            throw wrong("invalid policy: " + wrong.getMessage());
         }
     }
 }

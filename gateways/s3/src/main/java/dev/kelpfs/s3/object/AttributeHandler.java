@@ -34,7 +34,7 @@ public final class AttributeHandler {
             for (String name : value.split(",")) wanted.add(name.strip());
         }
         if (wanted.isEmpty() || !KNOWN.containsAll(wanted)) {
-            throw S3Error.INVALID_ARGUMENT.failure(HEADER + " names some of " + String.join(", ", new TreeSet<>(KNOWN)));
+            throw S3Error.INVALID_ARGUMENT.failure(HEADER + " must list one or more of " + String.join(", ", new TreeSet<>(KNOWN)));
         }
         StoredObject object = objects.require(call.address(), call.version());
         // They are a secret as the content is: who reads them needs the same key.

@@ -31,7 +31,7 @@ public final class BatchDeletion {
         XmlElement document = XmlElement.parse(call.document(), "Delete");
         List<XmlElement> wanted = document.children("Object");
         if (wanted.isEmpty() || wanted.size() > MAX_KEYS || wanted.stream().anyMatch(each -> key(each).isEmpty())) {
-            throw S3Error.MALFORMED_XML.failure("a deletion names 1 to " + MAX_KEYS + " objects with their keys, got " + wanted.size());
+            throw S3Error.MALFORMED_XML.failure("a batch delete must list 1 to " + MAX_KEYS + " objects, each with a key, got " + wanted.size());
         }
         objects.requireBucket(call.bucket());
         boolean isQuiet = document.text("Quiet").equalsIgnoreCase("true");
@@ -45,7 +45,7 @@ public final class BatchDeletion {
             } catch (S3Exception refused) {
                 describe(answer, key, version, refused);
             } catch (IOException failed) {
-                LOG.error("{}/{} could not be deleted", call.bucket(), key, failed);
+                LOG.error("failed to delete {}/{}", call.bucket(), key, failed);
                 describe(answer, key, version, S3Error.INTERNAL_ERROR.failure());
             }
         }

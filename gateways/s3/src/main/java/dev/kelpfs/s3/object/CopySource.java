@@ -48,7 +48,7 @@ public final class CopySource {
     /** Decodes the path in a header. @throws dev.kelpfs.s3.protocol.S3Exception InvalidArgument */
     static String decoded(String header, String path) {
         return PercentCoding.decodePath(path)
-                .orElseThrow(() -> S3Error.INVALID_ARGUMENT.failure(header + " has a % without two hex digits"));
+                .orElseThrow(() -> S3Error.INVALID_ARGUMENT.failure(header + " contains a % that is not followed by two hex digits"));
     }
 
     /** Returns the object, after checking the caller's permission and the conditions. */

@@ -41,7 +41,7 @@ public final class Copying {
     public Response handle(S3Call call) throws IOException {
         ObjectTree.requireWritable(call.key());
         if (hasContent(call)) {
-            throw S3Error.INVALID_REQUEST.failure("a copy has no content, but this request has; leave x-amz-copy-source away to store it");
+            throw S3Error.INVALID_REQUEST.failure("a copy request must not have a body; omit x-amz-copy-source to upload it");
         }
         boolean replaces = switch (call.header("x-amz-metadata-directive")) {
             case "", "COPY" -> false;
@@ -122,8 +122,7 @@ public final class Copying {
         boolean isAllowed = call.permissions().allow(reading, source.bucket(), source.key())
                 && call.permissions().allow(S3Operation.UPLOAD_TAGS, call.bucket(), call.key());
         if (isAllowed) return;
-        throw S3Error.ACCESS_DENIED.failure("Access Denied: the source has tags, so that the copy needs s3:GetObjectTagging and"
-                + " s3:PutObjectTagging, or x-amz-tagging-directive: REPLACE");
+        throw S3Error.ACCESS_DENIED.failure("Access Denied: the source has tags, so the copy requires s3:GetObjectTagging and" + " s3:PutObjectTagging, or x-amz-tagging-directive: REPLACE");
     }
 
     private Map<String, ByteString> attributes(S3Call call, StoredObject source, boolean replaces) throws IOException {

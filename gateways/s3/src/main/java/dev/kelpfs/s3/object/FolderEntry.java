@@ -78,8 +78,7 @@ record FolderEntry(Entry directory, Optional<Entry> object, Optional<Entry> mark
     Entry toEntry() {
         if (isPlain()) return directory;
         if (object.isPresent() && marker.filter(each -> each.getChunksCount() > 0).isPresent()) {
-            throw S3Error.NOT_IMPLEMENTED.failure("the objects " + directory.getName() + " and " + directory.getName() + "/ can only exist"
-                    + " together if the second has at most " + MAX_CONTENT_BYTES + " bytes and is not encrypted; nothing was changed");
+            throw S3Error.NOT_IMPLEMENTED.failure("objects " + directory.getName() + " and " + directory.getName() + "/ can coexist only if the latter is unencrypted and at most " + MAX_CONTENT_BYTES + " bytes; nothing was changed");
         }
         Entry.Builder entry = object.or(() -> marker).orElseThrow().toBuilder().setName(directory.getName()).setIsDirectory(true);
         int mode = entry.getAttributes().getFileMode() | EntryMode.DIRECTORY | EntryMode.SEARCHABLE;

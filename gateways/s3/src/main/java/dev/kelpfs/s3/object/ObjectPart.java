@@ -26,7 +26,7 @@ record ObjectPart(int number, long start, long end, String checksum) {
         try {
             JsonFormat.parser().merge(json, parts);
         } catch (InvalidProtocolBufferException otherForm) {
-            throw S3Error.INTERNAL_ERROR.failure("the parts of the object are not known any more; request a range");
+            throw S3Error.INTERNAL_ERROR.failure("the object's part boundaries are unreadable; request a byte range instead");
         }
         return parts.getValuesList().stream().map(Value::getStructValue).map(part -> new ObjectPart(
                 (int) number(part, "part"), number(part, "startOffset"), number(part, "endOffset"),

@@ -22,7 +22,7 @@ public final class ObjectTags {
         QueryParameters parameters = QueryParameters.parse(header);
         Map<String, String> tags = new LinkedHashMap<>();
         for (String key : parameters.names()) {
-            if (parameters.all(key).size() > 1) throw S3Error.INVALID_TAG.failure("the tag " + key + " is there more than once");
+            if (parameters.all(key).size() > 1) throw S3Error.INVALID_TAG.failure("duplicate tag key " + key);
             TagSet.add(tags, key, parameters.text(key), MAX_TAGS);
         }
         return attributes(tags);

@@ -86,7 +86,7 @@ public final class ObjectTree {
     /** @throws S3Exception if the key is invalid for objects */
     public static void requireWritable(String key) {
         if (!isReserved(key)) return;
-        throw S3Error.INVALID_REQUEST.failure("keys below .uploads/ and names that end in .versions are the server's own; use another key");
+        throw S3Error.INVALID_REQUEST.failure("keys under .uploads/ and names ending in .versions are reserved; use a different key");
     }
 
     /** The object in an entry that is no version. @param marker whether its key ends with a slash */

@@ -29,14 +29,14 @@ public final class Renaming {
         boolean isAllowed = call.permissions().allow(S3Operation.GET_OBJECT, call.bucket(), source)
                 && call.permissions().allow(S3Operation.DELETE_OBJECT, call.bucket(), source);
         if (!isAllowed) throw S3Error.ACCESS_DENIED.failure();
-        if (source.equals(call.key())) throw S3Error.INVALID_REQUEST.failure("the object has this key already");
+        if (source.equals(call.key())) throw S3Error.INVALID_REQUEST.failure("the source and destination keys are the same");
         if (objects.hasVersions(call.bucket())) {
-            throw S3Error.NOT_IMPLEMENTED.failure("objects of buckets with versioning cannot be renamed; copy the object");
+            throw S3Error.NOT_IMPLEMENTED.failure("objects in versioned buckets cannot be renamed; copy the object instead");
         }
         ObjectAddress former = call.address().with(source);
         StoredObject found = objects.require(former);
         if (source.endsWith("/") || EntryMode.isDirectory(found.entry())) {
-            throw S3Error.NOT_IMPLEMENTED.failure("renaming objects whose key is also a folder is not built yet; copy the object");
+            throw S3Error.NOT_IMPLEMENTED.failure("renaming an object whose key is also a folder is not supported yet; copy the object instead");
         }
         EntryPath from = objects.path(former);
         objects.files().change(List.of(from, objects.path(call.address())), changes -> {
@@ -67,7 +67,7 @@ public final class Renaming {
             if (inBucket.startsWith(start)) keys.add(ObjectAddress.key(inBucket.substring(start.length())));
         }
         keys.remove("");
-        if (keys.isEmpty()) throw S3Error.INVALID_ARGUMENT.failure(HEADER + " must name the key to be renamed");
+        if (keys.isEmpty()) throw S3Error.INVALID_ARGUMENT.failure(HEADER + " must specify the key to rename");
         for (String key : keys) {
             if (objects.find(call.address().with(key)).isPresent()) return key;
         }
@@ -78,6 +78,6 @@ public final class Renaming {
     private void requireNoDirectory(S3Call call) throws IOException {
         boolean isDirectory = call.key().endsWith("/")
                 || objects.files().find(objects.path(call.address())).filter(EntryMode::isDirectory).isPresent();
-        if (isDirectory) throw S3Error.INVALID_REQUEST.failure("the target is a directory; name the key that the object gets in it");
+        if (isDirectory) throw S3Error.INVALID_REQUEST.failure("the target is a directory; specify the object's full destination key");
     }
 }

@@ -30,7 +30,7 @@ public final class Restoration {
     public Response handle(S3Call call) throws IOException {
         XmlElement wanted = XmlElement.parse(call.document(), "RestoreRequest");
         if (wanted.child("Type").isPresent() || wanted.child("SelectParameters").isPresent()) {
-            throw S3Error.NOT_IMPLEMENTED.failure("an object can be restored, but not queried");
+            throw S3Error.NOT_IMPLEMENTED.failure("select restores are not supported");
         }
         if (wanted.child("Days").isPresent()) Numbers.atLeast(1, "Days", wanted.text("Days"));
         StoredObject object = objects.require(call.address(), call.version());

@@ -114,7 +114,7 @@ public final class OperationTable {
         if (operation != null) return detailed(operation, request, parameters);
         if (subresources.isEmpty()) throw S3Error.METHOD_NOT_ALLOWED.failure();
         throw S3Error.NOT_IMPLEMENTED.failure(
-                request.method() + " of " + String.join(" and ", subresources) + " is not built yet; nothing was changed");
+                request.method() + " on " + String.join(" and ", subresources) + " is not supported yet; nothing was changed");
     }
 
     /**
@@ -129,7 +129,7 @@ public final class OperationTable {
         };
         if (!makesObject) return;
         if (operation != S3Operation.UPLOAD_PART && !parameters.text("partNumber").isEmpty()) {
-            throw S3Error.INVALID_ARGUMENT.failure("partNumber needs the uploadId of an upload in parts; nothing was stored");
+            throw S3Error.INVALID_ARGUMENT.failure("partNumber requires the uploadId of a multipart upload; nothing was stored");
         }
         if (!parameters.text("versionId").isEmpty()) {
             throw S3Error.INVALID_ARGUMENT.failure("This operation does not accept a version-id.");
@@ -139,10 +139,10 @@ public final class OperationTable {
     /** Version 2 of the signature does not cover the parameter, so that somebody else could have added it. */
     private static S3Operation listening(S3Operation operation, Request request, QueryParameters parameters) {
         if (operation == S3Operation.LIST_BUCKETS) {
-            throw S3Error.NOT_IMPLEMENTED.failure("listening to all buckets at once is not built yet; name one");
+            throw S3Error.NOT_IMPLEMENTED.failure("listening to all buckets is not supported yet; specify a bucket");
         }
         if (parameters.has("Signature") || request.header("authorization").orElse("").startsWith("AWS ")) {
-            throw S3Error.NOT_IMPLEMENTED.failure("listening needs version 4 of the signature");
+            throw S3Error.NOT_IMPLEMENTED.failure("listening for events requires Signature Version 4");
         }
         return S3Operation.LISTEN_BUCKET_NOTIFICATION;
     }

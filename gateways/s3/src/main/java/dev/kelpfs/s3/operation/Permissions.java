@@ -67,7 +67,7 @@ public interface Permissions {
         for (S3Operation each : needed) {
             if (allow(each, bucket, key)) continue;
             throw each == operation ? S3Error.ACCESS_DENIED.failure()
-                    : S3Error.ACCESS_DENIED.failure("Access Denied: what the headers ask for needs " + each.policyAction() + " too");
+                    : S3Error.ACCESS_DENIED.failure("Access Denied: the request headers also require " + each.policyAction());
         }
     }
 

@@ -27,12 +27,12 @@ public final class UnsupportedHeaders {
         if (storesNothing && !request.headers().contains(COPY)) {
             for (String name : request.headers().names()) {
                 if (OF_COPIES.stream().noneMatch(name.toLowerCase(Locale.ROOT)::startsWith)) continue;
-                throw S3Error.INVALID_ARGUMENT.failure(name + " is for copies, which have " + COPY + "; nothing was stored");
+                throw S3Error.INVALID_ARGUMENT.failure(name + " is only valid in a copy, which requires " + COPY + "; nothing was stored");
             }
         }
         for (String name : HEADERS) {
             if (!request.headers().contains(name) || (name.equals(RANGE) && losesNothing(request))) continue;
-            throw S3Error.NOT_IMPLEMENTED.failure("what the header " + name + " requests is not supported yet; nothing was changed");
+            throw S3Error.NOT_IMPLEMENTED.failure("the " + name + " header is not supported yet; nothing was changed");
         }
     }
 

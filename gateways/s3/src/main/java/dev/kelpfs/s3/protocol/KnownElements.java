@@ -86,8 +86,7 @@ final class KnownElements {
         for (XmlElement child : element.children()) {
             boolean isFirst = seen.add(child.name());
             if (!known.contains(child.name() + "*") && !(known.contains(child.name()) && isFirst)) {
-                throw S3Error.MALFORMED_XML.failure(path + " cannot have " + (isFirst ? "" : "another ") + child.name()
-                        + "; nothing was changed");
+                throw S3Error.MALFORMED_XML.failure(path + " cannot contain " + (isFirst ? "" : "more than one ") + child.name() + "; nothing was changed");
             }
             require(child, path + "/" + child.name());
         }

@@ -48,7 +48,7 @@ public record ObjectAddress(String bucket, String key) {
             if (key.charAt(from) == '.' && (to - from == 1 || (to - from == 2 && key.charAt(from + 1) == '.'))) throw impossible(key);
             boolean mayBeLong = to - from > MAX_NAME_BYTES / MOST_BYTES_PER_CHAR;
             if (mayBeLong && key.substring(from, to).getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES) {
-                throw S3Error.KEY_TOO_LONG.failure("between two slashes, a key has at most " + MAX_NAME_BYTES + " bytes");
+                throw S3Error.KEY_TOO_LONG.failure("each slash-separated segment of a key is limited to " + MAX_NAME_BYTES + " bytes");
             }
             from = to + 1;
         }
@@ -56,7 +56,7 @@ public record ObjectAddress(String bucket, String key) {
     }
 
     private static S3Exception impossible(String key) {
-        return S3Error.INVALID_REQUEST.failure("no part of a key may be . or .. or hold a NUL character: " + key);
+        return S3Error.INVALID_REQUEST.failure("a key must not contain a NUL character or a . or .. segment: " + key);
     }
 
     /** Another object in the same bucket. @param other as it is stored */

@@ -50,7 +50,7 @@ public final class QueryParameters {
 
     private static String decoded(String raw) {
         return PercentCoding.decodeQueryPart(raw)
-                .orElseThrow(() -> S3Error.INVALID_ARGUMENT.failure("a % without two hex digits in the query: " + raw));
+                .orElseThrow(() -> S3Error.INVALID_ARGUMENT.failure("the query contains a % that is not followed by two hex digits: " + raw));
     }
 
     /**
@@ -65,7 +65,7 @@ public final class QueryParameters {
             // Those of a signature and those that stand for headers differ by their capital letters only.
             boolean isFirst = seen.add(name.startsWith("x-amz-") ? name : name.toLowerCase(Locale.ROOT));
             if (isFirst && (given.size() == 1 || name.equals(LIST))) return;
-            throw S3Error.INVALID_ARGUMENT.failure("the parameter " + name + " is there more than once")
+            throw S3Error.INVALID_ARGUMENT.failure("duplicate parameter " + name)
                     .with("ArgumentName", name).with("ArgumentValue", String.join(", ", given));
         });
     }

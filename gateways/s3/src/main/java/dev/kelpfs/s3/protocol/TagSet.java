@@ -26,11 +26,11 @@ public final class TagSet {
     /** Adds a tag after checking it. @throws S3Exception InvalidTag */
     public static void add(Map<String, String> tags, String key, String value, int most) {
         if (key.isEmpty() || key.length() > MAX_KEY_CHARACTERS || value.length() > MAX_VALUE_CHARACTERS) {
-            throw S3Error.INVALID_TAG.failure("a tag has a key of 1 to 128 characters and a value of at most 256");
+            throw S3Error.INVALID_TAG.failure("a tag key must be 1 to 128 characters and its value at most 256");
         }
         if (key.startsWith("aws:")) throw S3Error.INVALID_TAG.failure("System tags cannot be added/updated by requester");
-        if (tags.put(key, value) != null) throw S3Error.INVALID_TAG.failure("the tag " + key + " is there more than once");
-        if (tags.size() > most) throw S3Error.INVALID_TAG.failure("at most " + most + " tags are possible");
+        if (tags.put(key, value) != null) throw S3Error.INVALID_TAG.failure("duplicate tag key " + key);
+        if (tags.size() > most) throw S3Error.INVALID_TAG.failure("at most " + most + " tags are allowed");
     }
 
     public static XmlWriter document(Map<String, String> tags) {

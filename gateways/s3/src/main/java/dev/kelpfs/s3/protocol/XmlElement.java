@@ -52,7 +52,7 @@ public final class XmlElement {
                 reader = FACTORY.createXMLStreamReader(new ByteArrayInputStream(document));
             }
             XmlElement found = read(reader);
-            if (!found.name.equals(root)) throw S3Error.MALFORMED_XML.failure("expected the element " + root + ", got " + found.name);
+            if (!found.name.equals(root)) throw S3Error.MALFORMED_XML.failure("expected element " + root + ", got " + found.name);
             KnownElements.require(found);
             return found;
         } catch (XMLStreamException wrong) {

@@ -58,7 +58,7 @@ public final class AclHandlers {
     private AccessControlList wanted(S3Call call, String owner, AclRules rules) throws IOException {
         Optional<AccessControlList> inHeaders = lists.ofHeaders(call.request().headers(), owner, rules.bucketOwner());
         if (inHeaders.isPresent() && call.request().contentLength() != 0 && call.document().length > 0) {
-            throw S3Error.UNEXPECTED_CONTENT.failure("the list is in the headers or in the body, not in both; nothing was changed");
+            throw S3Error.UNEXPECTED_CONTENT.failure("specify the ACL in either the headers or the body, not both; nothing was changed");
         }
         return rules.require(inHeaders.isPresent() ? inHeaders.get() : lists.ofDocument(call.document(), owner));
     }

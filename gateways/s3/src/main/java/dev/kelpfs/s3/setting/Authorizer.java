@@ -243,7 +243,7 @@ public final class Authorizer {
     private Decision decide(ByteString text, Entry bucket, Identity caller, boolean isAnonymous, PolicyRequest request) {
         if (policies.size() >= MOST_POLICIES) policies.clear();
         Policy policy = policies.computeIfAbsent(text, unknown -> Policy.stored(unknown.toStringUtf8(),
-                problem -> LOG.error("the policy of bucket {} is not understood: {}", bucket.getName(), problem)));
+                problem -> LOG.error("cannot parse the policy of bucket {}: {}", bucket.getName(), problem)));
         Decision decision = policy.decide(request);
         boolean isRestricted = decision == Decision.ALLOW && policy.isPublic()
                 && ObjectAttributes.rules(bucket).block().has(Part.RESTRICT_PUBLIC_BUCKETS)

@@ -23,7 +23,7 @@ final class CorsRules {
     static CORSConfiguration parse(byte[] document) {
         List<XmlElement> rules = XmlElement.parse(document, "CORSConfiguration").children("CORSRule");
         if (rules.isEmpty() || rules.size() > MOST_RULES) {
-            throw S3Error.MALFORMED_XML.failure("a configuration has 1 to " + MOST_RULES + " rules, got " + rules.size());
+            throw S3Error.MALFORMED_XML.failure("a CORS configuration must have 1 to " + MOST_RULES + " rules, got " + rules.size());
         }
         CORSConfiguration.Builder configuration = CORSConfiguration.newBuilder();
         for (XmlElement rule : rules) configuration.addCorsRules(rule(rule));
@@ -36,7 +36,7 @@ final class CorsRules {
                 .addAllAllowedHeaders(texts(element, "AllowedHeader")).addAllExposeHeaders(texts(element, "ExposeHeader"))
                 .setId(element.text("ID"));
         if (rule.getAllowedOriginsCount() == 0 || rule.getAllowedMethodsCount() == 0) {
-            throw S3Error.MALFORMED_XML.failure("a CORS rule has an AllowedOrigin and an AllowedMethod");
+            throw S3Error.MALFORMED_XML.failure("a CORS rule requires an AllowedOrigin and an AllowedMethod");
         }
         for (String method : rule.getAllowedMethodsList()) {
             if (!METHODS.contains(method)) {
@@ -52,7 +52,7 @@ final class CorsRules {
         }
         String age = element.text("MaxAgeSeconds");
         if (!age.isEmpty()) {
-            if (!age.matches("[0-9]{1,9}")) throw S3Error.MALFORMED_XML.failure("MaxAgeSeconds is a number of seconds, got " + age);
+            if (!age.matches("[0-9]{1,9}")) throw S3Error.MALFORMED_XML.failure("MaxAgeSeconds must be a number of seconds, got " + age);
             rule.setMaxAgeSeconds(Integer.parseInt(age));
         }
         return rule.build();

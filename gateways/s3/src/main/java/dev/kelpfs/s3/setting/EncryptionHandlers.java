@@ -48,11 +48,11 @@ public final class EncryptionHandlers {
     private Response put(S3Call call) throws IOException {
         settings.bucket(call.bucket());
         List<XmlElement> rules = XmlElement.parse(call.document(), ROOT).children("Rule");
-        if (rules.size() != 1) throw S3Error.MALFORMED_XML.failure("a default encryption has one Rule, got " + rules.size());
+        if (rules.size() != 1) throw S3Error.MALFORMED_XML.failure("a default encryption configuration must have exactly one Rule, got " + rules.size());
         XmlElement wanted = rules.getFirst().child(DEFAULT).orElseThrow(S3Error.MALFORMED_XML::failure);
         String algorithm = wanted.text("SSEAlgorithm");
         if (algorithm.isEmpty()) throw S3Error.MALFORMED_XML.failure("SSEAlgorithm is missing");
-        if (!Encryption.isKnown(algorithm)) throw S3Error.MALFORMED_XML.failure("SSEAlgorithm is AES256 or aws:kms, got " + algorithm);
+        if (!Encryption.isKnown(algorithm)) throw S3Error.MALFORMED_XML.failure("SSEAlgorithm must be AES256 or aws:kms, got " + algorithm);
         String key = wanted.text("KMSMasterKeyID");
         if (algorithm.equals("aws:kms")) {
             encryption.requireKey(key, call.bucket());
@@ -61,7 +61,7 @@ public final class EncryptionHandlers {
         }
         List<XmlElement> blocked = rules.getFirst().child("BlockedEncryptionTypes").map(XmlElement::children).orElse(List.of());
         if (blocked.stream().anyMatch(type -> !type.text().equals("NONE"))) {
-            throw S3Error.NOT_IMPLEMENTED.failure("a bucket cannot refuse keys of clients (SSE-C) yet; nothing was changed");
+            throw S3Error.NOT_IMPLEMENTED.failure("blocking SSE-C on a bucket is not supported yet; nothing was changed");
         }
         boolean hasBucketKey = rules.getFirst().text("BucketKeyEnabled").equals("true");
         settings.changeMetadata(call.bucket(), metadata -> metadata.setEncryption(

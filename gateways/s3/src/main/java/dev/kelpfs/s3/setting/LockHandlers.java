@@ -83,7 +83,7 @@ public final class LockHandlers {
     public Response putHold(S3Call call) throws IOException {
         LockHeaders.requireLock(settings.bucket(call.bucket()));
         String status = XmlElement.parse(call.document(), "LegalHold").text("Status");
-        if (!status.equals("ON") && !status.equals("OFF")) throw S3Error.MALFORMED_XML.failure("Status is ON or OFF");
+        if (!status.equals("ON") && !status.equals("OFF")) throw S3Error.MALFORMED_XML.failure("Status must be ON or OFF");
         return objects.edit(call.address(), call.version(),
                 entry -> new ObjectLock(ObjectLock.of(entry).retention(), Optional.of(status.equals("ON"))).putInto(entry))
                 .describeVersion(Response.of(200));

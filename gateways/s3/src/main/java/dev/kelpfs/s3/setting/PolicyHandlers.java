@@ -51,13 +51,13 @@ public final class PolicyHandlers {
     public Response put(S3Call call) throws IOException {
         PublicAccessBlock block = PublicAccessBlock.stored(settings.bucket(call.bucket()).getExtendedMap());
         byte[] document = call.document();
-        if (document.length > MOST_BYTES) throw S3Error.MALFORMED_POLICY.failure("a policy has at most " + MOST_BYTES + " bytes");
+        if (document.length > MOST_BYTES) throw S3Error.MALFORMED_POLICY.failure("a bucket policy is limited to " + MOST_BYTES + " bytes");
         try {
             Policy policy = Policy.parse(new String(document, StandardCharsets.UTF_8));
             policy.requireAbout(PolicyActions.ALL, "arn:aws:s3:::" + call.bucket());
             policy.conditionKeys().forEach(RequestKeys::requireKnown);
             if (block.has(Part.BLOCK_PUBLIC_POLICY) && policy.isPublic()) {
-                throw S3Error.ACCESS_DENIED.failure("the bucket blocks policies that allow something to everybody");
+                throw S3Error.ACCESS_DENIED.failure("the bucket blocks public policies");
             }
         } catch (IllegalArgumentException wrong) {
             throw S3Error.MALFORMED_POLICY.failure(String.valueOf(wrong.getMessage()));

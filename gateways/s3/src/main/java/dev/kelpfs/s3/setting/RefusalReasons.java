@@ -24,19 +24,19 @@ final class RefusalReasons {
         if (own.isPresent()) {
             String whole = " with an explicit deny: " + own.get();
             // Users may read their own policies, but those of a role can be another account's.
-            return new Reasons(whole, caller.principal().isUser() ? whole : " with an explicit deny in a policy of the session");
+            return new Reasons(whole, caller.principal().isUser() ? whole : " with an explicit deny in one of the session's policies");
         }
         Optional<Reason> denial = ofBucket.flatMap(policy -> policy.named("the bucket").explain(asked))
                 .filter(reason -> reason.decision() == Decision.DENY);
         if (denial.isPresent()) {
-            String text = " with an explicit deny in the policy of the bucket";
+            String text = " with an explicit deny in the bucket policy";
             String whole = text + ": " + denial.get().statement();
             return new Reasons(whole, knowsPolicy ? whole : text);
         }
-        if (!caller.isWithinLimits(asked)) return same(" because no policy of the session allows it");
+        if (!caller.isWithinLimits(asked)) return same(" because no session policy allows it");
         boolean isSent = caller.explain(asked).isPresent();
-        if (isForeign && isSent) return same(" because the bucket is of another account, which does not allow it");
-        return same(" because no policy of the caller" + (isForeign ? "" : " or of the bucket") + " allows it");
+        if (isForeign && isSent) return same(" because the bucket belongs to another account, which does not allow it");
+        return same(" because no identity-based policy" + (isForeign ? "" : " or bucket policy") + " allows it");
     }
 
     private static Reasons same(String text) {

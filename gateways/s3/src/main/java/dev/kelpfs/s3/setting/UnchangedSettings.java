@@ -57,7 +57,7 @@ public final class UnchangedSettings {
         settings.bucket(call.bucket());
         String payer = XmlElement.parse(call.document(), "RequestPaymentConfiguration").text("Payer");
         if (payer.equals("BucketOwner")) return Response.of(200);
-        if (payer.equals("Requester")) throw S3Error.NOT_IMPLEMENTED.failure("nobody pays for requests here");
+        if (payer.equals("Requester")) throw S3Error.NOT_IMPLEMENTED.failure("Requester Pays is not supported");
         throw S3Error.MALFORMED_XML.failure();
     }
 }

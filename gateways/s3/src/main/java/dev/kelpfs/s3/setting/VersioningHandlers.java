@@ -30,10 +30,10 @@ public final class VersioningHandlers {
         String status = wanted.text("Status");
         if (status.isEmpty()) throw S3Error.ILLEGAL_VERSIONING.failure();
         if (!status.equals(Versioning.ENABLED.status()) && !status.equals(Versioning.SUSPENDED.status())) {
-            throw S3Error.MALFORMED_XML.failure("Status is Enabled or Suspended; versioning cannot be removed from a bucket");
+            throw S3Error.MALFORMED_XML.failure("Status must be Enabled or Suspended; versioning cannot be removed from a bucket");
         }
         if (wanted.text("MfaDelete").equals("Enabled")) {
-            throw S3Error.NOT_IMPLEMENTED.failure("there are no devices for multi-factor authentication here; use object lock");
+            throw S3Error.NOT_IMPLEMENTED.failure("MFA delete is not supported; use Object Lock instead");
         }
         settings.change(call.bucket(), entry -> {
             if (entry.containsExtended(Versioning.LOCK_ATTRIBUTE) && !status.equals(Versioning.ENABLED.status())) {

@@ -176,7 +176,7 @@ public final class Authenticator {
 
     private static void requireNear(Instant signedAt, Instant now) {
         if (Duration.between(signedAt, now).abs().compareTo(MAX_SKEW) <= 0) return;
-        throw S3Error.REQUEST_TIME_TOO_SKEWED.failure("signed at " + signedAt + ", received at " + now + "; set a clock")
+        throw S3Error.REQUEST_TIME_TOO_SKEWED.failure("request signed at " + signedAt + " but received at " + now + "; synchronize the clocks")
                 .with("RequestTime", signedAt).with("ServerTime", now).with("MaxAllowedSkewMilliseconds", MAX_SKEW.toMillis());
     }
 
@@ -201,7 +201,7 @@ public final class Authenticator {
      * presigned URL.
      */
     private static void requireSignedHeaders(Request request, V4Signature signed) {
-        if (!signed.headers().contains("host")) throw S3Error.ACCESS_DENIED.failure("the header host must be signed");
+        if (!signed.headers().contains("host")) throw S3Error.ACCESS_DENIED.failure("the host header must be signed");
         if (!HeaderNames.anyStartsWith(request.headers(), "x-amz-")) return;
         for (String name : request.headers().names()) {
             String lower = name.toLowerCase(Locale.ROOT);
@@ -230,8 +230,7 @@ public final class Authenticator {
             case "STREAMING-AWS4-HMAC-SHA256-PAYLOAD-TRAILER" -> new Payload.Chunked(signatures, true);
             default -> {
                 if (!declared.matches("[0-9a-fA-F]{64}")) {
-                    throw S3Error.INVALID_ARGUMENT.failure(CONTENT_HASH + " must be UNSIGNED-PAYLOAD, STREAMING-AWS4-HMAC-SHA256-PAYLOAD, "
-                            + "a form with a trailer, or 64 hex digits; got " + declared);
+                    throw S3Error.INVALID_ARGUMENT.failure(CONTENT_HASH + " must be UNSIGNED-PAYLOAD, STREAMING-AWS4-HMAC-SHA256-PAYLOAD, a trailer variant, or" + " 64 hex digits; got " + declared);
                 }
                 yield new Payload.Plain(Optional.of(declared.toLowerCase(Locale.ROOT)));
             }

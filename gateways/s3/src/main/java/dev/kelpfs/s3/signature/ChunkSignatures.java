@@ -52,7 +52,7 @@ public final class ChunkSignatures {
     private void check(String text, String signature) {
         String expected = Hmac.hex(key, text);
         if (!Hmac.isSame(expected, signature)) {
-            throw S3Error.SIGNATURE_DOES_NOT_MATCH.failure("a chunk of the body is not what was signed");
+            throw S3Error.SIGNATURE_DOES_NOT_MATCH.failure("a body chunk does not match its signature");
         }
         previous = expected;
     }

@@ -29,7 +29,7 @@ public final class FormSignatures {
         boolean isVersion4 = !field.apply("x-amz-signature").isEmpty();
         String signature = field.apply(isVersion4 ? "x-amz-signature" : "signature");
         if (policy.isEmpty() && signature.isEmpty()) return Optional.empty();
-        if (policy.isEmpty()) throw S3Error.ACCESS_DENIED.failure("the form has a signature, but no policy");
+        if (policy.isEmpty()) throw S3Error.ACCESS_DENIED.failure("the form has a signature but no policy");
         if (signature.isEmpty()) throw S3Error.INVALID_ARGUMENT.failure("Bucket POST must contain a field named 'signature'.");
         return Optional.of(isVersion4 ? version4(policy, signature, field) : version2(policy, signature, field));
     }

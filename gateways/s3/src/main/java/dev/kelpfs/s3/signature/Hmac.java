@@ -24,7 +24,7 @@ final class Hmac {
             mac.init(new SecretKeySpec(new byte[1], ALGORITHM));
             return mac;
         } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("every Java platform has " + ALGORITHM, missing);
+            throw new IllegalStateException("every JVM must support " + ALGORITHM, missing);
         }
     }
 
@@ -34,7 +34,7 @@ final class Hmac {
             mac.init(new SecretKeySpec(key, ALGORITHM));
             return mac.doFinal(text.getBytes(StandardCharsets.ISO_8859_1));
         } catch (GeneralSecurityException | CloneNotSupportedException missing) {
-            throw new IllegalStateException("every Java platform has " + ALGORITHM, missing);
+            throw new IllegalStateException("every JVM must support " + ALGORITHM, missing);
         }
     }
 
@@ -49,7 +49,7 @@ final class Hmac {
             mac.init(new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), "HmacSHA1"));
             return Base64.getEncoder().encodeToString(mac.doFinal(text.getBytes(StandardCharsets.ISO_8859_1)));
         } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("every Java platform has HmacSHA1", missing);
+            throw new IllegalStateException("every JVM must support HmacSHA1", missing);
         }
     }
 
@@ -65,7 +65,7 @@ final class Hmac {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("every Java platform has SHA-256", missing);
+            throw new IllegalStateException("every JVM must support SHA-256", missing);
         }
     }
 

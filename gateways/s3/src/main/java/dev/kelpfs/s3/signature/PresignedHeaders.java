@@ -43,7 +43,7 @@ public final class PresignedHeaders {
             // Headers have one character for each byte.
             String value = new String(parameters.text(name).getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
             if (!Response.isHeaderName(name) || value.chars().anyMatch(character -> character < ' ' || character == 0x7f)) {
-                throw S3Error.INVALID_ARGUMENT.failure("the parameter " + name + " cannot be a header");
+                throw S3Error.INVALID_ARGUMENT.failure("parameter " + name + " is not a valid header");
             }
             request.headers().set(name, value);
         }

@@ -55,7 +55,7 @@ record V4Signature(
                 "Credential must be <key id>/<yyyyMMdd>/<region>/s3/aws4_request, got \"" + credential + "\""));
         String headers = parts.getOrDefault("SignedHeaders", "");
         String signature = parts.getOrDefault("Signature", "");
-        if (headers.isEmpty() || signature.isEmpty()) throw malformed("SignedHeaders and Signature must be there");
+        if (headers.isEmpty() || signature.isEmpty()) throw malformed("SignedHeaders and Signature are required");
         String time = request.header("x-amz-date").or(() -> request.header("date").map(V4Signature::fromHttpDate))
                 .orElseThrow(() -> S3Error.ACCESS_DENIED.failure("AWS authentication requires a valid Date or x-amz-date header"));
         return new V4Signature(scope, time, names(headers), signature, Optional.empty());
@@ -121,7 +121,7 @@ record V4Signature(
         int number = 0;
         for (int i = from; i < to; i++) {
             int digit = time.charAt(i) - '0';
-            if (digit < 0 || digit > 9) throw new DateTimeException("no digit at " + i);
+            if (digit < 0 || digit > 9) throw new DateTimeException("expected a digit at index " + i);
             number = 10 * number + digit;
         }
         return number;
@@ -137,8 +137,8 @@ record V4Signature(
     /** Checks that the key was derived for the day of the signature. @throws S3Exception if it was not */
     void requireScopeOfDay() {
         if (time.startsWith(scope.date())) return;
-        throw validity.isPresent() ? wrongUrl("the date of X-Amz-Credential is not that of X-Amz-Date")
-                : malformed("the date of Credential is not that of the request, " + time);
+        throw validity.isPresent() ? wrongUrl("the date in X-Amz-Credential does not match X-Amz-Date")
+                : malformed("the date in Credential does not match the request date " + time);
     }
 
     /** The string to sign. */

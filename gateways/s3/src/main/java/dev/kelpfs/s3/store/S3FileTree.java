@@ -62,7 +62,7 @@ public final class S3FileTree extends ForwardingFileTree {
             throw unreachable;
         } catch (IOException failed) {
             throw S3Error.SERVICE_UNAVAILABLE.failure(
-                    "the content is at a remote storage, and could not be fetched: " + failed.getMessage());
+                    "failed to fetch the content from remote storage: " + failed.getMessage());
         }
     }
 
@@ -75,7 +75,7 @@ public final class S3FileTree extends ForwardingFileTree {
             case READ_ONLY, WRITE_ONCE -> S3Error.ACCESS_DENIED.failure(reason);
             case NAME_TOO_LONG -> S3Error.KEY_TOO_LONG.failure(reason);
             case ALREADY_EXISTS, IS_DIRECTORY, IS_FILE, NOT_EMPTY, PRECONDITION_FAILED, REFUSED -> S3Error.INVALID_REQUEST.failure(reason);
-            case NO_ROOM -> S3Error.SERVICE_UNAVAILABLE.failure("The cluster has no room for this: " + reason);
+            case NO_ROOM -> S3Error.SERVICE_UNAVAILABLE.failure("The cluster is out of space: " + reason);
             case UNREACHABLE, OUTCOME_UNKNOWN -> throw failed;
         };
     }

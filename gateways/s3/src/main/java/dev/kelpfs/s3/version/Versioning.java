@@ -34,7 +34,7 @@ public enum Versioning {
     public static Map<String, ByteString> atCreation(String lockEnabled) {
         if (lockEnabled.isEmpty() || lockEnabled.equalsIgnoreCase("false")) return Map.of();
         if (!lockEnabled.equalsIgnoreCase("true")) {
-            throw S3Error.INVALID_ARGUMENT.failure("x-amz-bucket-object-lock-enabled is true or false, got " + lockEnabled);
+            throw S3Error.INVALID_ARGUMENT.failure("x-amz-bucket-object-lock-enabled must be true or false, got " + lockEnabled);
         }
         ByteString enabled = ByteString.copyFromUtf8(ENABLED.status);
         return Map.of(ATTRIBUTE, enabled, LOCK_ATTRIBUTE, enabled);

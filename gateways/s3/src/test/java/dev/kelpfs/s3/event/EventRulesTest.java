@@ -54,13 +54,13 @@ class EventRulesTest {
 
     @Test
     void whatWouldNotTakeEffectIsRefused() {
-        refused(rule(HOOK, "s3:ObjectAccessed:Get"), "reads change nothing");
+        refused(rule(HOOK, "s3:ObjectAccessed:Get"), "reads emit no events");
         refused(rule(HOOK, "s3:ObjectCreated"), "'s3:ObjectCreated' is not supported");
         refused(rule(HOOK, "s3:ObjectCreated:*", "middle", "a"), "must be either prefix or suffix");
         refused(rule(HOOK, "s3:ObjectCreated:*", "prefix", "a", "Prefix", "b"), "more than one prefix");
         refused("<QueueConfiguration><Queue>" + HOOK + "</Queue></QueueConfiguration>", "at least one Event");
-        refused("<EventBridgeConfiguration/>", "no EventBridge");
-        refused("<QueueConfiguration><Queue>q</Queue><Events>e</Events></QueueConfiguration>", "cannot have Events");
+        refused("<EventBridgeConfiguration/>", "EventBridge is not supported");
+        refused("<QueueConfiguration><Queue>q</Queue><Events>e</Events></QueueConfiguration>", "cannot contain Events");
     }
 
     /** Two rules may send the same events, but not to the same target. */

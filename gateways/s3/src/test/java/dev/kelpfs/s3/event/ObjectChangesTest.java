@@ -33,6 +33,6 @@ class ObjectChangesTest {
     @Test
     void whatIsAppendedWithinASecondIsAnEvent() {
         assertThat(events(file(10, "1,1"), file(20, "1,1", "1,2"))).containsExactly(EventType.PUT);
-        assertThat(events(file(20, "1,1", "1,2"), file(20, "1,3"))).as("the filer has joined two chunks").isEmpty();
+        assertThat(events(file(20, "1,1", "1,2"), file(20, "1,3"))).as("the filer merged two chunks").isEmpty();
     }
 }

@@ -66,7 +66,7 @@ class KmsSettingsTest {
         "type=openbao address=https://bao|token_file",
         "type=openbao address=https://bao token=a token_file=/run/token|token_file",
         "type=openbao address=https://bao role_id=a|secret_id_file",
-        "type=openbao address=http://bao token=a ca_cert=/ca|make it https://",
+        "type=openbao address=http://bao token=a ca_cert=/ca|use https://",
         "type=openbao address=https://bao token=a ca_cert=/ca|/ca",
         "type=openbao address=https://bao token=a transit_path=../sys|transit_path",
         "type=openbao address=https://bao token=a default_key=a/b|default_key",
@@ -81,7 +81,7 @@ class KmsSettingsTest {
         RecentKeys<String> keys = new RecentKeys<>(nanos::get);
         for (int i = 0; i <= RecentKeys.MOST; i++) {
             keys.keep("k" + i, "v" + i);
-            assertThat(keys.find("k0").isPresent()).as("used lately").isTrue();
+            assertThat(keys.find("k0").isPresent()).as("recently used").isTrue();
         }
         assertThat(keys.find("k1")).isEmpty();
         assertThat(keys.find("k2")).contains("v2");

@@ -21,7 +21,7 @@ class DeliveryTest {
         FileTree refusing = (FileTree) Proxy.newProxyInstance(FileTree.class.getClassLoader(), new Class<?>[] {FileTree.class},
                 (proxy, method, arguments) -> {
                     calls.incrementAndGet();
-                    throw new IOException("nothing can be changed here");
+                    throw new IOException("this filer is rejecting writes");
                 });
         CountDownLatch pause = new CountDownLatch(1);
         Ticker ticker = new Ticker() {
@@ -37,7 +37,7 @@ class DeliveryTest {
             }
         };
         try (Delivery _ = new Delivery(new TargetDefinition("hook", Map.of(), 0), EventTargets.NONE, refusing, "gateway", ticker)) {
-            Await.until("it pauses", Await.LONGEST, () -> pause.getCount() == 0);
+            Await.until("delivery backs off", Await.LONGEST, () -> pause.getCount() == 0);
             assertThat(calls).hasValue(1);
         }
     }

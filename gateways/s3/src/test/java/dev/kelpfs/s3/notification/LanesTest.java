@@ -60,7 +60,7 @@ class LanesTest {
             // These two keys have different lanes.
             lanes.add("a", "{}", 1);
             lanes.add("b", "{}", 2);
-            Await.until("both are sent", Await.LONGEST, () -> lanes.count() == 2);
+            Await.until("both messages are sent", Await.LONGEST, () -> lanes.count() == 2);
         }
     }
 }

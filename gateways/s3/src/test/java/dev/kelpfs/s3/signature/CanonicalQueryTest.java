@@ -23,7 +23,7 @@ class CanonicalQueryTest {
             String sent = CanonicalQuery.asSent(query.toString());
             if (sent == null) continue;
             taken++;
-            assertThat(sent).as("of %s", query).isEqualTo(CanonicalQuery.built(QueryParameters.parse(query.toString())));
+            assertThat(sent).as("query %s", query).isEqualTo(CanonicalQuery.built(QueryParameters.parse(query.toString())));
         }
         assertThat(taken).isGreaterThan(ROUNDS / 100);
     }

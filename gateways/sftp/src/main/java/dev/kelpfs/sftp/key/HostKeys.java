@@ -43,9 +43,9 @@ public final class HostKeys {
                     SecurityUtils.loadKeyPairIdentities(null, NamedResource.ofName(name), in, FilePasswordProvider.EMPTY);
             if (found != null) found.forEach(keys::add);
         } catch (GeneralSecurityException | IOException wrong) {
-            throw new IOException(name + " is no private key that can be used: " + wrong.getMessage(), wrong);
+            throw new IOException(name + " is not a usable private key: " + wrong.getMessage(), wrong);
         }
-        if (keys.isEmpty()) throw new IOException(name + " has no private key; expected PEM or the form of OpenSSH, without a password");
+        if (keys.isEmpty()) throw new IOException(name + " contains no private key; expected PEM or OpenSSH format, without a passphrase");
         return keys;
     }
 
@@ -63,7 +63,7 @@ public final class HostKeys {
                 return keys;
             }
         } catch (GeneralSecurityException | IllegalArgumentException | IndexOutOfBoundsException damaged) {
-            throw new IOException(FILE + " is damaged; delete it, and new keys are created, which clients have to accept", damaged);
+            throw new IOException(FILE + " is corrupt; delete it to generate new keys, which clients will then have to accept", damaged);
         }
     }
 

@@ -147,7 +147,7 @@ final class JdkEd25519 implements EdDSASupport<EdECPublicKey, EdECPrivateKey> {
 
     @Override
     public byte[] getPrivateKeyData(EdECPrivateKey key) {
-        return key.getBytes().orElseThrow(() -> new IllegalArgumentException("the private key is not in memory"));
+        return key.getBytes().orElseThrow(() -> new IllegalArgumentException("the private key is not extractable"));
     }
 
     @Override

@@ -42,7 +42,7 @@ final class AttributeChange {
                 int gid = number(value);
                 yield attributes -> attributes.setGid(gid);
             }
-            default -> throw new IllegalArgumentException("the attribute " + name + " cannot be set");
+            default -> throw new IllegalArgumentException("attribute " + name + " cannot be set");
         };
     }
 

@@ -127,7 +127,7 @@ final class FileHandles {
             else if (isLast && shared.file.isChanged() && !shared.isDeleted) keepPart(shared);
         } catch (IOException failed) {
             // Some clients do not look at the answer to a close.
-            LOG.warn("what was written to {} is not stored: {}", shared.file.path(), failed.getMessage());
+            LOG.warn("failed to store the writes to {}: {}", shared.file.path(), failed.getMessage());
             throw failed;
         } finally {
             // Another handle tries again, with what was written by all.
@@ -151,7 +151,7 @@ final class FileHandles {
         }
         if (file.size() == 0 || file.isOutcomeUnknown()) return;
         EntryPath part = file.path().parent().child(file.path().name() + PART);
-        LOG.warn("the upload of {} broke off; its first {} bytes are in {}", file.path(), file.size(), part);
+        LOG.warn("the upload of {} was interrupted; saving its first {} bytes as {}", file.path(), file.size(), part);
         file.commitAs(part);
     }
 
@@ -248,7 +248,7 @@ final class FileHandles {
             try {
                 close(handle, false);
             } catch (IOException failed) {
-                LOG.error("what was written to {} is lost: {}", handle.file().path(), failed.getMessage());
+                LOG.error("the writes to {} are lost: {}", handle.file().path(), failed.getMessage());
             }
         }
     }

@@ -35,23 +35,23 @@ public final class Refusals {
             case NOT_FOUND -> new NoSuchFileException(path);
             case ALREADY_EXISTS -> new FileAlreadyExistsException(path);
             case NOT_EMPTY -> new DirectoryNotEmptyException(path);
-            case READ_ONLY -> new AccessDeniedException(path, null, "read-only: nothing can be stored here now");
-            case WRITE_ONCE -> new AccessDeniedException(path, null, "write-once: it cannot be changed before its time is over");
-            case IS_DIRECTORY -> new FileSystemException(path, null, "a directory has this name");
-            case IS_FILE -> new FileSystemException(path, null, "a file is where a directory should be");
-            case NAME_TOO_LONG -> new FileSystemException(path, null, "the name is too long");
-            case PRECONDITION_FAILED, BUSY -> new FileSystemException(path, null, "others change it; try again in a moment");
-            case NO_ROOM -> fault(path, "the cluster has no room for it", refused);
-            case UNREACHABLE -> fault(path, "the filer cannot be reached now; try again later", refused);
-            case OUTCOME_UNKNOWN -> fault(path, "no filer has said whether it took effect; look before you try again", refused);
-            case REFUSED -> fault(path, "the filer refused it", refused);
+            case READ_ONLY -> new AccessDeniedException(path, null, "read-only: this location does not currently accept writes");
+            case WRITE_ONCE -> new AccessDeniedException(path, null, "write-once: the file cannot be changed until its retention period ends");
+            case IS_DIRECTORY -> new FileSystemException(path, null, "is a directory");
+            case IS_FILE -> new FileSystemException(path, null, "not a directory");
+            case NAME_TOO_LONG -> new FileSystemException(path, null, "file name too long");
+            case PRECONDITION_FAILED, BUSY -> new FileSystemException(path, null, "concurrent modification; try again shortly");
+            case NO_ROOM -> fault(path, "no space left in the cluster", refused);
+            case UNREACHABLE -> fault(path, "the filer is unreachable; try again later", refused);
+            case OUTCOME_UNKNOWN -> fault(path, "the outcome is unknown; check whether it took effect before retrying", refused);
+            case REFUSED -> fault(path, "the filer rejected the request", refused);
         };
     }
 
     private static FileSystemException translate(KelpException refused) {
         return fault("", switch (refused.reason()) {
-            case NO_ROOM -> "the cluster has no room for it";
-            case UNAVAILABLE -> "the servers that keep the data cannot be reached now; try again later";
+            case NO_ROOM -> "no space left in the cluster";
+            case UNAVAILABLE -> "the storage servers are unreachable; try again later";
             case OTHER -> "the data cannot be read or stored";
         }, refused);
     }

@@ -106,7 +106,7 @@ public final class SessionFiles {
     }
 
     private AccessDeniedException denied(EntryPath path) {
-        return new AccessDeniedException(shown(path), null, user.name() + " has no permission for this");
+        return new AccessDeniedException(shown(path), null, "permission denied for " + user.name());
     }
 
     private String shown(EntryPath path) {
@@ -124,7 +124,7 @@ public final class SessionFiles {
     String linkTarget(EntryPath path) throws IOException {
         Entry entry = attributes(path, false);
         if (SymbolicLinks.isLink(entry)) return entry.getAttributes().getSymlinkTarget();
-        throw new FileSystemException(shown(path), null, "is no symbolic link");
+        throw new FileSystemException(shown(path), null, "not a symbolic link");
     }
 
     List<Entry> list(EntryPath path) throws IOException {
@@ -132,7 +132,7 @@ public final class SessionFiles {
         EntryPath directory = place.path();
         require(Use.LIST, directory);
         Entry found = place.entry().orElseThrow(() -> new NoSuchFileException(shown(path)));
-        if (!EntryMode.isDirectory(found)) throw new FileSystemException(shown(path), null, "is no directory");
+        if (!EntryMode.isDirectory(found)) throw new FileSystemException(shown(path), null, "not a directory");
         List<Entry> entries = new ArrayList<>();
         files.list(directory, NameRange.ALL, entry -> {
             if (user.rights().allow(Use.SEE, directory.child(entry.getName()))) entries.add(entry);
@@ -155,7 +155,7 @@ public final class SessionFiles {
         if (found.isEmpty() && !isExclusive && !options.contains(StandardOpenOption.CREATE)) throw new NoSuchFileException(shown(path));
         if (found.filter(EntryMode::isDirectory).isPresent()) throw new FileSystemException(shown(path), null, "is a directory");
         if (found.filter(EntryContent::isEncryptedByGateway).isPresent()) {
-            throw new AccessDeniedException(shown(path), null, "is encrypted by the S3 gateway, and can only be read there");
+            throw new AccessDeniedException(shown(path), null, "encrypted by the S3 gateway and only readable through S3");
         }
         requireDirectory(place);
         FuseAttributes attributes = newAttributes(mode < 0 ? FILE_MODE : mode & PERMISSIONS).build();

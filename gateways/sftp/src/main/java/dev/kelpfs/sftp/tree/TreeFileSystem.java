@@ -93,7 +93,7 @@ public final class TreeFileSystem extends BaseFileSystem<TreePath> {
                 try {
                     return new NumberedPrincipal(Integer.parseUnsignedInt(name));
                 } catch (NumberFormatException wrong) {
-                    throw new FileSystemException(name, null, "owners are numbers here");
+                    throw new FileSystemException(name, null, "owners must be numeric IDs");
                 }
             }
         };

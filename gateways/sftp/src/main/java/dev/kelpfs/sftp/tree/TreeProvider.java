@@ -54,17 +54,17 @@ final class TreeProvider extends FileSystemProvider {
 
     @Override
     public FileSystem newFileSystem(URI uri, Map<String, ?> environment) {
-        throw new FileSystemNotFoundException("sessions make their file systems themselves");
+        throw new FileSystemNotFoundException("file systems are created per session");
     }
 
     @Override
     public FileSystem getFileSystem(URI uri) {
-        throw new FileSystemNotFoundException("sessions have no address");
+        throw new FileSystemNotFoundException("session file systems have no URI");
     }
 
     @Override
     public Path getPath(URI uri) {
-        throw new FileSystemNotFoundException("sessions have no address");
+        throw new FileSystemNotFoundException("session file systems have no URI");
     }
 
     @Override
@@ -154,7 +154,7 @@ final class TreeProvider extends FileSystemProvider {
 
     @Override
     public FileStore getFileStore(Path path) throws IOException {
-        throw new FileSystemException(path.toString(), null, "the space of a cluster is not that of one disk");
+        throw new FileSystemException(path.toString(), null, "file store information is not available for a cluster");
     }
 
     @Override

@@ -51,7 +51,7 @@ public final class SftpUsers {
         try {
             return new SftpUsers(source, source.read(), identities, access);
         } catch (IllegalArgumentException invalid) {
-            throw new IOException("the file of users is invalid: " + invalid.getMessage(), invalid);
+            throw new IOException("invalid users file: " + invalid.getMessage(), invalid);
         }
     }
 
@@ -60,7 +60,7 @@ public final class SftpUsers {
         try {
             file = source.read();
         } catch (IOException | IllegalArgumentException wrong) {
-            LOG.error("the users stay as they are, because their file cannot be used: {}", wrong.getMessage());
+            LOG.error("cannot reload the users file; keeping the previous users: {}", wrong.getMessage());
         }
     }
 
@@ -105,7 +105,7 @@ public final class SftpUsers {
             AuthorizedKeyEntry entry = AuthorizedKeyEntry.parseAuthorizedKeyEntry(line);
             return entry != null && KeyUtils.compareKeys(entry.resolvePublicKey(null, PublicKeyEntryResolver.FAILING), key);
         } catch (IOException | GeneralSecurityException | IllegalArgumentException unusable) {
-            LOG.warn("user {} has a public key that cannot be used: {}", name, unusable.getMessage());
+            LOG.warn("user {} has an unusable public key: {}", name, unusable.getMessage());
             return false;
         }
     }

@@ -42,13 +42,13 @@ public final class UsersFile {
         try {
             JsonFormat.parser().merge(json, list);
         } catch (InvalidProtocolBufferException wrong) {
-            throw new IllegalArgumentException("expected a list of users in JSON: " + wrong.getMessage(), wrong);
+            throw new IllegalArgumentException("expected a JSON list of users: " + wrong.getMessage(), wrong);
         }
         Map<String, Account> accounts = new HashMap<>();
         for (Value each : list.getValuesList()) {
             Account account = account(each.getStructValue());
             if (accounts.put(account.user.name(), account) != null) {
-                throw new IllegalArgumentException("two users are named " + account.user.name());
+                throw new IllegalArgumentException("duplicate user " + account.user.name());
             }
         }
         return new UsersFile(accounts);

@@ -20,6 +20,6 @@ class RefusalsTest {
         }
         Throwable told = Refusals.find(new IOException(INTERNAL, KelpException.unavailable(INTERNAL)));
         assertThat(told.getMessage()).contains("try again later").doesNotContain("eve", "10.0.0.3");
-        assertThat(Refusals.isExplained(told)).as("the log has to say more").isFalse();
+        assertThat(Refusals.isExplained(told)).as("details must be logged").isFalse();
     }
 }

@@ -25,7 +25,7 @@ class UsersFileTest {
         assertThat(allows(user, Use.WRITE, "/data/u/inbox/x")).isTrue();
         assertThat(allows(user, Use.READ, "/data/u/inbox/x")).isFalse();
         assertThat(allows(user, Use.READ, "/data/other")).isFalse();
-        assertThat(allows(user, Use.SEE, "/data")).as("it leads to the home").isTrue();
+        assertThat(allows(user, Use.SEE, "/data")).as("ancestor of the home directory").isTrue();
     }
 
     @Test
@@ -50,13 +50,13 @@ class UsersFileTest {
         FileRights administrator = users.find("b").orElseThrow().user().rights();
         FileRights home = users.find("c").orElseThrow().user().rights();
 
-        assertThat(everywhere.allowTree(Use.DELETE, EntryPath.parse("/etc"))).as("it has keys").isFalse();
+        assertThat(everywhere.allowTree(Use.DELETE, EntryPath.parse("/etc"))).as("contains credentials").isFalse();
         assertThat(everywhere.allowNewPath(EntryPath.parse("/etc"), EntryPath.parse("/x"))).isFalse();
-        assertThat(everywhere.allowTree(Use.WRITE, EntryPath.parse("/etc"))).as("a directory with a new /etc/iam in it").isFalse();
+        assertThat(everywhere.allowTree(Use.WRITE, EntryPath.parse("/etc"))).as("a directory that could contain a new /etc/iam").isFalse();
         assertThat(everywhere.allowTree(Use.DELETE, EntryPath.parse("/data"))).isTrue();
         assertThat(administrator.allowTree(Use.DELETE, EntryPath.parse("/etc"))).isTrue();
         assertThat(home.allowNewPath(EntryPath.parse("/d/in/x"), EntryPath.parse("/d/x"))).isFalse();
-        assertThat(home.allowNewPath(EntryPath.parse("/d/in/x.part"), EntryPath.parse("/d/in/x"))).as("as uploads end").isTrue();
+        assertThat(home.allowNewPath(EntryPath.parse("/d/in/x.part"), EntryPath.parse("/d/in/x"))).as("rename that completes an upload").isTrue();
         assertThat(home.allowNewPath(EntryPath.parse("/d/x"), EntryPath.parse("/d/in/x"))).isTrue();
         assertThat(home.allowTree(Use.READ, EntryPath.parse("/d"))).isFalse();
     }
@@ -66,7 +66,7 @@ class UsersFileTest {
         assertThatThrownBy(() -> UsersFile.parse("""
                 [{"Username": "u", "Permissions": {"/": ["reed"]}}]""")).hasMessageContainingAll("user u", "reed", "readwrite");
         assertThatThrownBy(() -> UsersFile.parse("""
-                [{"Username": "u"}, {"Username": "u"}]""")).hasMessageContaining("two users are named u");
-        assertThatThrownBy(() -> UsersFile.parse("{}")).hasMessageContaining("expected a list of users");
+                [{"Username": "u"}, {"Username": "u"}]""")).hasMessageContaining("duplicate user u");
+        assertThatThrownBy(() -> UsersFile.parse("{}")).hasMessageContaining("expected a JSON list of users");
     }
 }

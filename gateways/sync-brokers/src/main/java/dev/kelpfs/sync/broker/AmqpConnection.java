@@ -50,7 +50,7 @@ final class AmqpConnection implements BrokerConnection {
         try {
             return new AmqpConnection(factory.newConnection(brokers, "kelp"), route);
         } catch (TimeoutException silent) {
-            throw new IOException("no answer to the greeting", silent);
+            throw new IOException("AMQP handshake timed out", silent);
         } catch (IOException failed) {
             throw failed.getCause() instanceof ShutdownSignalException refused ? failure(refused)
                     : new IOException(Reason.of(failed), failed);
@@ -71,13 +71,11 @@ final class AmqpConnection implements BrokerConnection {
             if (!sender.channel.waitForConfirms(CONFIRM_MILLIS)) throw new IOException("the broker could not store the message");
             Return refused = sender.returned.get();
             if (refused != null) {
-                throw new IOException("the exchange \"" + route.exchange + "\" has the message, but no queue takes it: "
-                        + refused.getReplyCode() + " " + refused.getReplyText() + "; bind a queue for the routing key \"" + route.key
-                        + "\"");
+                throw new IOException("exchange \"" + route.exchange + "\" could not route the message to any queue: " + refused.getReplyCode() + " " + refused.getReplyText() + "; bind a queue to routing key \"" + route.key + "\"");
             }
             idle.addFirst(sender);
         } catch (TimeoutException silent) {
-            throw new IOException("the broker does not confirm a message", silent);
+            throw new IOException("timed out waiting for the broker to confirm a message", silent);
         } catch (ShutdownSignalException closed) {
             throw failure(closed);
         }
@@ -85,7 +83,7 @@ final class AmqpConnection implements BrokerConnection {
 
     private Sender open() throws IOException {
         Channel channel = connection.createChannel();
-        if (channel == null) throw new IOException("the broker allows no more channels");
+        if (channel == null) throw new IOException("the broker's channel limit is reached");
         AtomicReference<@Nullable Return> returned = new AtomicReference<>();
         channel.addReturnListener(returned::set);
         channel.confirmSelect();
@@ -95,9 +93,9 @@ final class AmqpConnection implements BrokerConnection {
     /** With the words of the broker, if it has closed the channel or the connection. */
     private static IOException failure(ShutdownSignalException closed) {
         return new IOException(switch (closed.getReason()) {
-            case AMQP.Channel.Close reason -> "the broker says " + reason.getReplyCode() + " " + reason.getReplyText();
-            case AMQP.Connection.Close reason -> "the broker says " + reason.getReplyCode() + " " + reason.getReplyText();
-            case null, default -> "the connection to the broker is gone: " + Reason.of(closed);
+            case AMQP.Channel.Close reason -> "the broker closed the channel: " + reason.getReplyCode() + " " + reason.getReplyText();
+            case AMQP.Connection.Close reason -> "the broker closed the connection: " + reason.getReplyCode() + " " + reason.getReplyText();
+            case null, default -> "lost the connection to the broker: " + Reason.of(closed);
         }, closed);
     }
 

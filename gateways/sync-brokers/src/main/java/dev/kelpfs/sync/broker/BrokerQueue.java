@@ -25,7 +25,7 @@ final class BrokerQueue implements MessageQueue {
     private final Connector connector;
     /** Guarded by this, as is the next field. */
     @GuardedBy("this")
-    private CompletableFuture<BrokerConnection> connection = CompletableFuture.failedFuture(new IOException("there was no message yet"));
+    private CompletableFuture<BrokerConnection> connection = CompletableFuture.failedFuture(new IOException("not connected yet"));
     @GuardedBy("this")
     private boolean isClosed;
 
@@ -56,9 +56,9 @@ final class BrokerQueue implements MessageQueue {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while sending a message");
         } catch (TimeoutException silent) {
-            throw new IOException(hosts + " does not answer", silent);
+            throw new IOException("timed out connecting to " + hosts, silent);
         } catch (ExecutionException away) {
-            throw new IOException(hosts + " cannot be reached: " + requireNonNull(away.getCause()).getMessage(), away);
+            throw new IOException(hosts + " is unreachable: " + requireNonNull(away.getCause()).getMessage(), away);
         }
     }
 

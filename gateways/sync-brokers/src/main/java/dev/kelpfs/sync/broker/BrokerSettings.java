@@ -39,7 +39,7 @@ record BrokerSettings(String section, Configuration configuration, TextFileReade
         List<String> hosts = configuration.texts(key("hosts")).stream().map(String::strip).toList();
         if (hosts.stream().allMatch(host -> host.matches(HOST))) return hosts;
         // The value is left out: somebody may have written a password there.
-        throw new ConfigurationException(key("hosts") + " must be brokers as in broker1:1234,broker2:1234, without scheme and user");
+        throw new ConfigurationException(key("hosts") + " must be a list such as broker1:1234,broker2:1234, without a scheme or user");
     }
 
     /** Encryption, if it is wanted. @throws ConfigurationException if a file cannot be used, or has no effect */
@@ -50,13 +50,13 @@ record BrokerSettings(String section, Configuration configuration, TextFileReade
         });
         if (!configuration.flag(key("tls_enabled"), false)) {
             if (variables.isEmpty()) return Optional.empty();
-            throw new ConfigurationException(section + " has certificates, but " + key("tls_enabled") + " is not true");
+            throw new ConfigurationException(section + " has certificates configured, but " + key("tls_enabled") + " is not true");
         }
         variables.put(Configuration.variable("https.client.enabled"), "true");
         try {
             return Optional.of(new TlsSettings(Configuration.of(variables), files).outgoingHttp().tls().orElseThrow().context());
         } catch (ConfigurationException wrong) {
-            throw new ConfigurationException("the certificates of " + section + " cannot be used: " + wrong.getMessage(), wrong);
+            throw new ConfigurationException("cannot load the certificates of " + section + ": " + wrong.getMessage(), wrong);
         }
     }
 }

@@ -66,13 +66,13 @@ final class NatsConnection implements BrokerConnection {
             // The stream drops what comes twice, as it does when nobody knows whether the first one has arrived.
             stream.publish(subject, message, PublishOptions.builder().messageId(id(message)).build());
         } catch (JetStreamApiException refused) {
-            throw new IOException("the stream refuses messages: " + refused.getErrorDescription(), refused);
+            throw new IOException("the stream rejected the message: " + refused.getErrorDescription(), refused);
         } catch (IllegalStateException gone) {
-            throw new IOException("the connection to the broker is gone: " + gone.getMessage(), gone);
+            throw new IOException("lost the connection to the broker: " + gone.getMessage(), gone);
         } catch (IOException failed) {
             if (!String.valueOf(failed.getMessage()).contains("No Responders")) throw failed;
             throw new IOException(
-                    "no stream of JetStream takes the subject " + subject + "; make one: nats stream add --subjects=" + subject, failed);
+                    "no JetStream stream captures subject " + subject + "; create one with: nats stream add --subjects=" + subject, failed);
         }
     }
 
@@ -80,7 +80,7 @@ final class NatsConnection implements BrokerConnection {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(message));
         } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every JVM has SHA-256", impossible);
+            throw new IllegalStateException("every JVM must support SHA-256", impossible);
         }
     }
 

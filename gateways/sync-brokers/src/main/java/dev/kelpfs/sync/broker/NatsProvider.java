@@ -29,7 +29,7 @@ public final class NatsProvider implements MessageQueueProvider {
         String subject = settings.required("subject");
         if (!subject.matches("[^\\s*>.]+(\\.[^\\s*>.]+)*")) {
             throw new ConfigurationException(
-                    settings.key("subject") + " is a name with dots, without blanks and wildcards, got " + subject);
+                    settings.key("subject") + " must be a dot-separated name without whitespace or wildcards, got " + subject);
         }
         List<String> hosts = settings.hosts();
         Optional<SSLContext> tls = settings.tls();

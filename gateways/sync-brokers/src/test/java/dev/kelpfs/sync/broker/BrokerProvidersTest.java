@@ -51,11 +51,11 @@ class BrokerProvidersTest {
 
     @Test
     void wrongSettingsAreNamed() {
-        refused("nats", "notification.nats.subject is a name with dots", "subject", "all.*");
+        refused("nats", "notification.nats.subject must be a dot-separated name", "subject", "all.*");
         refused("amqp", "set notification.amqp.exchange", "exchange", "");
         for (String kind : GOOD.keySet()) {
             refused(kind, kind + ".hosts is missing", "hosts", "");
-            refused(kind, kind + ".hosts must be brokers", "hosts", "localhost:1,user:secret@localhost");
+            refused(kind, kind + ".hosts must be a list such as broker1", "hosts", "localhost:1,user:secret@localhost");
             refused(kind, kind + ".tls_enabled is not true", "tls_ca_cert", "ca.crt");
             refused(kind, "away.crt", "tls_enabled", "true", "tls_ca_cert", "away.crt");
         }
@@ -65,7 +65,7 @@ class BrokerProvidersTest {
     void aBrokerThatIsAwayIsNamed() throws Exception {
         for (String kind : GOOD.keySet()) {
             try (MessageQueue queue = open(kind, with(kind))) {
-                assertThatThrownBy(() -> queue.send("k", "{}")).hasMessageStartingWith("localhost:1 cannot be reached: ")
+                assertThatThrownBy(() -> queue.send("k", "{}")).hasMessageStartingWith("localhost:1 is unreachable: ")
                         .hasMessageContaining("refused");
             }
         }

@@ -58,7 +58,7 @@ class BrokerQueueTest {
             queue.send("k", "2");
             assertThat(broker.connections).hasValue(1);
             broker.isAway = true;
-            assertThatThrownBy(() -> queue.send("k", "3")).hasMessage("b:1 cannot be reached: connection refused");
+            assertThatThrownBy(() -> queue.send("k", "3")).hasMessage("b:1 is unreachable: connection refused");
             broker.isAway = false;
             broker.isFull = true;
             assertThatThrownBy(() -> queue.send("k", "3")).hasMessage("not stored");
@@ -66,7 +66,7 @@ class BrokerQueueTest {
             queue.send("k", "3");
         }
         assertThat(broker.stored).containsExactly("1", "2", "3");
-        assertThat(broker.connections).as("one after each failure").hasValue(3);
+        assertThat(broker.connections).as("reconnects after each failure").hasValue(3);
     }
 
     @Test

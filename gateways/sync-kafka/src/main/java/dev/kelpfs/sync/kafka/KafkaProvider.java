@@ -101,12 +101,10 @@ public final class KafkaProvider implements QueueProvider {
         }
         for (String key : List.of("tls_client_cert", "tls_client_key")) {
             if (configuration.text(SECTION + "." + key, "").isEmpty()) continue;
-            throw new ConfigurationException(SECTION + "." + key + " is set, but this release has no client certificates for Kafka;"
-                    + " use sasl_enabled");
+            throw new ConfigurationException(SECTION + "." + key + " is set, but this release does not support client certificates for Kafka; use sasl_enabled");
         }
         if (configuration.flag(SECTION + ".tls_insecure_skip_verify", false)) {
-            throw new ConfigurationException(SECTION + ".tls_insecure_skip_verify is not there: anybody could read and change what is sent;"
-                    + " set tls_ca_cert to the certificate of the authority");
+            throw new ConfigurationException(SECTION + ".tls_insecure_skip_verify is not supported, because it would let anyone read and modify the" + " traffic; set tls_ca_cert to the CA certificate");
         }
     }
 }

@@ -85,7 +85,7 @@ final class KafkaQueue implements NotificationQueue, MessageQueue {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while sending a change");
         } catch (TimeoutException silent) {
-            throw new IOException("topic " + topic + " does not answer", silent);
+            throw new IOException("timed out sending to topic " + topic, silent);
         } catch (ExecutionException failed) {
             throw failure(key, failed.getCause() == null ? failed : failed.getCause());
         } catch (KafkaException failed) {
@@ -96,11 +96,11 @@ final class KafkaQueue implements NotificationQueue, MessageQueue {
     /** Only one error is about the change. All others are about the brokers or the topic, which somebody can mend. */
     private IOException failure(String key, Throwable cause) {
         if (cause instanceof RecordTooLargeException) {
-            return new RefusedException("topic " + topic + " does not take the change of " + key + ": " + cause.getMessage());
+            return new RefusedException("topic " + topic + " rejected the change to " + key + ": " + cause.getMessage());
         }
         Throwable root = cause;
         while (root.getCause() != null) root = root.getCause();
-        return new IOException("topic " + topic + " takes no change: " + root.getMessage(), cause);
+        return new IOException("cannot send to topic " + topic + ": " + root.getMessage(), cause);
     }
 
     /** What was not sent by now is sent after the next start. */

@@ -70,7 +70,7 @@ final class KafkaSource implements ChangeQueue {
         } catch (InterruptException | WakeupException closing) {
             throw new InterruptedIOException("interrupted while waiting for changes");
         } catch (KafkaException away) {
-            throw new IOException(name() + " cannot be read: " + away.getMessage(), away);
+            throw new IOException("cannot read " + name() + ": " + away.getMessage(), away);
         }
     }
 
@@ -93,7 +93,7 @@ final class KafkaSource implements ChangeQueue {
         } catch (InvalidProtocolBufferException other) {
             // Somebody else writes to this topic, too.
         }
-        LOG.warn("{}: the message at {} of partition {} is no change of a file", name(), message.offset(), message.partition());
+        LOG.warn("{}: the message at offset {} of partition {} is not a file change", name(), message.offset(), message.partition());
         return Optional.empty();
     }
 
@@ -102,9 +102,9 @@ final class KafkaSource implements ChangeQueue {
         try {
             consumer.commitSync();
         } catch (InterruptException | WakeupException closing) {
-            throw new InterruptedIOException("interrupted while changes were confirmed");
+            throw new InterruptedIOException("interrupted while committing offsets");
         } catch (KafkaException away) {
-            throw new IOException(name() + " did not take the confirmation: " + away.getMessage(), away);
+            throw new IOException("failed to commit offsets for " + name() + ": " + away.getMessage(), away);
         }
     }
 

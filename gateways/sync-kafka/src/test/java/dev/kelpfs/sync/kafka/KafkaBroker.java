@@ -58,7 +58,7 @@ final class KafkaBroker implements AutoCloseable {
 
     static KafkaBroker start(Path directory) throws IOException, InterruptedException {
         String jars = System.getProperty("kelp.kafka", "");
-        if (jars.isEmpty()) abort("-Dkelp.kafka names no directory with the jars of a broker; gateways/sync-kafka/real-kafka gets them");
+        if (jars.isEmpty()) abort("skipping Kafka tests: -Dkelp.kafka is not set to a directory with the broker jars;" + " gateways/sync-kafka/real-kafka downloads them");
         return new KafkaBroker(directory, jars);
     }
 
@@ -71,7 +71,7 @@ final class KafkaBroker implements AutoCloseable {
 
     private ManagedProcess start() throws InterruptedException {
         ManagedProcess started = run("broker", "kafka.Kafka");
-        started.awaitUntil("Kafka takes clients", Await.LONGEST, () -> {
+        started.awaitUntil("Kafka accepts connections", Await.LONGEST, () -> {
             try (Socket socket = new Socket("127.0.0.1", ports.http())) {
                 return socket.isConnected();
             }

@@ -59,7 +59,7 @@ class KafkaQueueTest {
     void changesComeThroughATopicAlsoWhenTheBrokerWasAway(TestDirectory directory) throws Exception {
         try (KafkaBroker broker = KafkaBroker.start(directory.path());
                 NotificationQueue queue = queue(login(broker, KafkaBroker.PASSWORD))) {
-            Await.until("the first change is taken", Await.LONGEST, () -> isTaken(queue, "first"));
+            Await.until("the first change is accepted", Await.LONGEST, () -> isTaken(queue, "first"));
             try (NotificationQueue stranger = queue(login(broker, "wrong"))) {
                 assertThatThrownBy(() -> stranger.send(created("refused"))).isInstanceOf(IOException.class);
             }
@@ -67,11 +67,11 @@ class KafkaQueueTest {
             broker.kill();
             assertThat(isTaken(queue, "lost")).isFalse();
             broker.startAgain();
-            Await.until("it takes changes again", Await.LONGEST, () -> isTaken(queue, "second"));
+            Await.until("the broker accepts changes again", Await.LONGEST, () -> isTaken(queue, "second"));
 
             assertThat(read(broker, "/a/second")).containsSubsequence("/a/first", "/a/second").doesNotContain("/a/refused");
-            Await.until("the third change is taken", Await.LONGEST, () -> isTaken(queue, "third"));
-            assertThat(read(broker, "/a/third")).as("what was not confirmed before").containsOnly("/a/third");
+            Await.until("the third change is accepted", Await.LONGEST, () -> isTaken(queue, "third"));
+            assertThat(read(broker, "/a/third")).as("only uncommitted changes are redelivered").containsOnly("/a/third");
         }
     }
 
@@ -80,7 +80,7 @@ class KafkaQueueTest {
         Map<String, String> settings = new HashMap<>(login(broker, KafkaBroker.PASSWORD));
         settings.put("TOPIC", "events");
         try (MessageQueue events = NotificationSettings.openMessages("kafka", configuration(settings), file -> Optional.empty())) {
-            Await.until("the message is taken", Await.LONGEST, () -> {
+            Await.until("the message is accepted", Await.LONGEST, () -> {
                 events.send("photos/a", "{}");
                 return true;
             });
@@ -111,7 +111,7 @@ class KafkaQueueTest {
     private static List<String> read(KafkaBroker broker, String last) throws Exception {
         List<String> paths = new ArrayList<>();
         try (ChangeQueue source = NotificationSettings.openSource(configuration(login(broker, KafkaBroker.PASSWORD)), "reader")) {
-            Await.until("the change of " + last + " is read", Await.LONGEST, () -> {
+            Await.until("the change to " + last + " is read", Await.LONGEST, () -> {
                 for (Change change : source.next()) paths.addAll(change.paths());
                 return paths.contains(last);
             });

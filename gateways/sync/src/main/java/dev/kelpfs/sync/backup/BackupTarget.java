@@ -124,10 +124,10 @@ final class BackupTarget implements ChangeTarget {
         if (entry.getIsDirectory()) sink.makeDirectory(path.get(), entry);
         if (!hasContent(entry)) return;
         if (!entry.getAttributes().getSymlinkTarget().isEmpty()) {
-            throw new IOException(wanted.path() + " is a symbolic link, which a backup of files cannot hold");
+            throw new IOException(wanted.path() + " is a symbolic link, which a file backup cannot store");
         }
         if (EntryContent.isEncryptedByGateway(entry)) {
-            throw new IOException(wanted.path() + " was encrypted by the S3 gateway; only a copy into another cluster keeps it readable");
+            throw new IOException(wanted.path() + " was encrypted by the S3 gateway and stays readable only when replicated to another cluster");
         }
         sink.put(path.get(), entry, (offset, length) -> rate.limit(source.data().open(entry, offset, length)));
     }

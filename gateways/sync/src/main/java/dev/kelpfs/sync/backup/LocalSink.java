@@ -58,8 +58,7 @@ public final class LocalSink implements Sink {
             if (isId(name)) return name.substring(ID.length());
         }
         if (isExpected && names.isEmpty()) {
-            throw new IOException(root + " is empty, but the filer knows a backup there: is its disk mounted? If this is another directory,"
-                    + " or the backup was deleted, add -initialSnapshot, and all files are copied");
+            throw new IOException(root + " is empty, but the filer has a record of a backup there;" + " check that its disk is mounted. If this is a different directory or the backup was deleted," + " add -initialSnapshot to copy all files");
         }
         String id = HexFormat.of().toHexDigits(random.nextLong());
         disk.createDirectories(root);
@@ -79,8 +78,8 @@ public final class LocalSink implements Sink {
     public void put(String path, Entry entry, Content content) throws IOException {
         Path target = root.resolve(path);
         Path directory = target.getParent();
-        if (directory == null) throw new IOException("\"" + target + "\" is no path of a file");
-        if (disk.isDirectory(target)) throw new IOException(target + " is a directory, so no file of this name can be stored");
+        if (directory == null) throw new IOException("\"" + target + "\" is not a file path");
+        if (disk.isDirectory(target)) throw new IOException(target + " is a directory and cannot be replaced by a file");
         disk.createDirectories(directory);
         Path temporary = directory.resolve(TEMPORARY + counter.incrementAndGet());
         disk.delete(temporary);

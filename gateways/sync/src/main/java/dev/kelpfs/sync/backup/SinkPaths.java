@@ -19,7 +19,7 @@ record SinkPaths(Predicate<String> isExcluded, Optional<ZoneId> zone) {
     Optional<String> of(String relativePath, Entry entry) {
         if (isExcluded.test(relativePath)) return Optional.empty();
         for (String part : relativePath.split("/", -1)) {
-            if (List.of("", ".", "..").contains(part)) throw new IllegalArgumentException("no path for a backup: \"" + relativePath + "\"");
+            if (List.of("", ".", "..").contains(part)) throw new IllegalArgumentException("invalid backup path: \"" + relativePath + "\"");
         }
         if (zone.isEmpty()) return Optional.of(relativePath);
         // The directories of a day are created by the files in them.

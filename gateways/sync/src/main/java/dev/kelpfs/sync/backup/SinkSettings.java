@@ -47,13 +47,11 @@ public final class SinkSettings {
         List<String> enabled = Stream.concat(BUILT.stream(), NOT_BUILT.stream())
                 .filter(name -> isOn(configuration, name)).toList();
         if (enabled.size() != 1) {
-            throw new ConfigurationException("replication.toml must enable one sink, such as [sink.local], and enables "
-                    + (enabled.isEmpty() ? "none" : String.join(", ", enabled)) + "; weed scaffold -config=replication prints an example");
+            throw new ConfigurationException("replication.toml must enable exactly one sink, such as [sink.local], but enables " + (enabled.isEmpty() ? "none" : String.join(", ", enabled)) + "; run weed scaffold -config=replication for an example");
         }
         String section = "sink." + enabled.getFirst();
         if (NOT_BUILT.contains(enabled.getFirst())) {
-            throw new ConfigurationException(section + " is enabled, but this release does not have it; "
-                    + (section.equals("sink.filer") ? "weed filer.sync copies into another cluster" : "sink.s3 can write to Backblaze"));
+            throw new ConfigurationException(section + " is enabled but not supported in this release; " + (section.equals("sink.filer") ? "use weed filer.sync to replicate to another cluster" : "use sink.s3 to write to Backblaze"));
         }
         boolean isDated = configuration.flag(section + ".is_incremental", false);
         return new Chosen(switch (enabled.getFirst()) {
@@ -66,7 +64,7 @@ public final class SinkSettings {
 
     private static String required(String key, String what, Configuration configuration) throws ConfigurationException {
         String value = configuration.text(key, "");
-        if (value.isEmpty()) throw new ConfigurationException(key + " is missing: " + what + " that takes the backup");
+        if (value.isEmpty()) throw new ConfigurationException(key + " is missing; set it to " + what + " that receives the backup");
         return value;
     }
 
@@ -91,11 +89,11 @@ public final class SinkSettings {
         String credentials = configuration.text(key, "");
         try {
             if (!credentials.isEmpty() && !credentials.strip().startsWith("{")) {
-                credentials = files.read(LocalPath.of(credentials)).orElseThrow(() -> new IOException("there is no such file"));
+                credentials = files.read(LocalPath.of(credentials)).orElseThrow(() -> new IOException("no such file"));
             }
             return RemoteConf.newBuilder().setType("gcs").setGcsGoogleApplicationCredentials(credentials);
         } catch (IOException unreadable) {
-            throw new ConfigurationException(key + " cannot be read: " + unreadable.getMessage(), unreadable);
+            throw new ConfigurationException("cannot read " + key + ": " + unreadable.getMessage(), unreadable);
         }
     }
 

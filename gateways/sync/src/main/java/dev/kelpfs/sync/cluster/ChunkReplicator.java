@@ -102,7 +102,7 @@ final class ChunkReplicator implements AutoCloseable {
             } catch (InterruptedException interrupted) {
                 copies.values().forEach(each -> each.cancel(true));
                 Thread.currentThread().interrupt();
-                throw new InterruptedIOException("copying was interrupted");
+                throw new InterruptedIOException("interrupted while copying chunks");
             }
         }
         if (failure == null) return done;
@@ -120,9 +120,9 @@ final class ChunkReplicator implements AutoCloseable {
     }
 
     private FileChunk copy(FileChunk chunk, ChunkStore from, ChunkStore to) throws IOException, InterruptedException {
-        FileId id = ChunkIds.of(chunk).orElseThrow(() -> new IOException("\"" + chunk.getFileId() + "\" is no id of a chunk"));
+        FileId id = ChunkIds.of(chunk).orElseThrow(() -> new IOException("invalid chunk ID \"" + chunk.getFileId() + "\""));
         if (chunk.getSize() < 0 || chunk.getSize() > MAX_BYTES) {
-            throw new IOException("chunk " + id + " is said to have " + Long.toUnsignedString(chunk.getSize()) + " bytes");
+            throw new IOException("chunk " + id + " has an invalid size of " + Long.toUnsignedString(chunk.getSize()) + " bytes");
         }
         int kib = (int) Math.min(MEMORY_KIB, ((2 * chunk.getSize()) >> 10) + 1);
         slots.acquire();
@@ -146,7 +146,7 @@ final class ChunkReplicator implements AutoCloseable {
         }
         boolean isEncrypted = !chunk.getCipherKey().isEmpty();
         if (!isEncrypted && stored.length != chunk.getSize()) {
-            throw new IOException("chunk " + id + " has " + stored.length + " bytes at the source, its entry says " + chunk.getSize());
+            throw new IOException("chunk " + id + " has " + stored.length + " bytes at the source, but its entry records " + chunk.getSize());
         }
         boolean isPacked = chunk.getIsCompressed() && !isEncrypted;
         FileId copy = to.put(new StoredForm(isPacked ? gzip(stored) : stored, isPacked, false), Placement.DEFAULT);

@@ -72,7 +72,7 @@ public final class ClusterSync implements AutoCloseable {
         GetFilerConfigurationResponse ofA = a.filer.configuration();
         GetFilerConfigurationResponse ofB = b.filer.configuration();
         if (ofA.getSignature() == ofB.getSignature()) {
-            throw new IOException(a.name + " and " + b.name + " have the same store, so there is nothing to keep equal");
+            throw new IOException(a.name + " and " + b.name + " share the same metadata store; there is nothing to replicate");
         }
         ClusterSync sync = new ClusterSync();
         boolean isStarted = false;

@@ -207,7 +207,7 @@ final class ClusterTarget implements ChangeTarget {
             }
         }
         copies.discard(path, unused);
-        throw new IOException(path + " was changed " + ATTEMPTS + " times at the target while it was being written");
+        throw new IOException(path + " changed " + ATTEMPTS + " times at the target while it was being written");
     }
 
     private static boolean isDone(Entry wanted, Optional<Entry> there, Change change) {
@@ -293,7 +293,7 @@ final class ClusterTarget implements ChangeTarget {
         if (local.isEmpty()) return false;
         boolean wins = ConflictRule.wins(
                 change.timeNanos(), direction.sourceSignature(), local.get(), direction.targetSignature());
-        if (!wins) LOG.info("{}: {} was changed on both sides; the later change stays, that of the target", direction.name(), sourcePath);
+        if (!wins) LOG.info("{}: conflict on {}; keeping the target's change, which is later", direction.name(), sourcePath);
         return !wins;
     }
 }

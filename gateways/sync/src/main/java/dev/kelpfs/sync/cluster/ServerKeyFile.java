@@ -74,8 +74,7 @@ final class ServerKeyFile {
         // The key comes along with everything else, or both clusters have it in their configuration.
         Optional<Entry> key = PATH.startsWith(direction.scope().prefix()) ? Optional.empty() : source.find(PATH);
         if (key.isPresent() && !has(text(source, key.get()))) {
-            throw new IOException(wanted.path() + " is encrypted by the key of its cluster, which the other one does not have;"
-                    + " filer.sync with -a.path=/etc/s3 -b.path=/etc/s3 brings it there");
+            throw new IOException(wanted.path() + " is encrypted with a server key that the target cluster does not have;" + " copy the key by running filer.sync with -a.path=/etc/s3 -b.path=/etc/s3");
         }
         isAtTarget = true;
     }
@@ -97,7 +96,7 @@ final class ServerKeyFile {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(key), 0, NAME_BYTES);
         } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("every Java platform has SHA-256", missing);
+            throw new IllegalStateException("every JVM must support SHA-256", missing);
         }
     }
 }

@@ -26,7 +26,7 @@ public record Change(
 
     public Change {
         signatures = List.copyOf(signatures);
-        if (before.isEmpty() && after.isEmpty()) throw new IllegalArgumentException("a change has an entry before or after it");
+        if (before.isEmpty() && after.isEmpty()) throw new IllegalArgumentException("a change must have an old or a new entry");
     }
 
     /** A change that this cluster has made itself. */

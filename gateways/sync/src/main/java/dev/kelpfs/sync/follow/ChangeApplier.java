@@ -183,7 +183,7 @@ final class ChangeApplier {
     /** Gives up a failed path until it changes. */
     void skip(String path) {
         synchronized (state) {
-            if (failures.resolve(path)) LOG.info("{}: {} is not tried again before it changes, as somebody wants", name, path);
+            if (failures.resolve(path)) LOG.info("{}: skipping {} on request; it will not be retried until it changes", name, path);
         }
     }
 
@@ -271,7 +271,7 @@ final class ChangeApplier {
         synchronized (state) {
             applied++;
             for (String path : change.paths()) {
-                if (failures.resolve(path)) LOG.info("{}: {} is up to date now", name, path);
+                if (failures.resolve(path)) LOG.info("{}: {} is now up to date", name, path);
             }
         }
     }
@@ -288,14 +288,14 @@ final class ChangeApplier {
                 if (step.kind == Kind.RETRY && !failures.has(path)) continue;
                 if (failures.add(path, change.timeNanos(), reason, ticker.nanos())) continue;
                 if (isWaiting) {
-                    LOG.warn("{}: too many paths wait; {} may stay, until filer.sync.verify -repair deletes it", name, path);
+                    LOG.warn("{}: too many deferred paths; {} may remain until filer.sync.verify -repair deletes it", name, path);
                     return true;
                 }
-                waitReason.waitsFor("target", new IOException(FailedPaths.MAX_PATHS + " paths have failed; the last reason: " + reason));
+                waitReason.waitsFor("target", new IOException(FailedPaths.MAX_PATHS + " paths have failed; last error: " + reason));
                 return false;
             }
         }
-        if (!isWaiting) LOG.warn("{}: {} failed and will be tried again: {}", name, String.join(", ", change.paths()), reason);
+        if (!isWaiting) LOG.warn("{}: {} failed and will be retried: {}", name, String.join(", ", change.paths()), reason);
         return true;
     }
 

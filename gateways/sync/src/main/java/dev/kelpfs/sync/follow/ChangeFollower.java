@@ -154,7 +154,7 @@ public final class ChangeFollower implements Follower, AutoCloseable {
 
     /** @return the time from which changes have to be followed */
     private long copyEverything() throws InterruptedException {
-        LOG.info("{}: copies everything first, as no offset is stored", options.name());
+        LOG.info("{}: no stored offset; starting initial copy", options.name());
         while (true) {
             try {
                 long start = offsets.firstCopyNanos("source", source);
@@ -163,8 +163,8 @@ public final class ChangeFollower implements Follower, AutoCloseable {
                 applier.passed(start);
                 if (save()) offsets.endFirstCopy();
                 Counts done = applier.counts();
-                if (done.failed() == 0) LOG.info("{}: everything is copied, {} entries", options.name(), done.applied());
-                else LOG.warn("{}: {} entries are copied, and {} are not: {}", options.name(), done.applied(), done.failed(), status());
+                if (done.failed() == 0) LOG.info("{}: initial copy complete, {} entries copied", options.name(), done.applied());
+                else LOG.warn("{}: initial copy finished with {} entries copied and {} failed: {}", options.name(), done.applied(), done.failed(), status());
                 return start;
             } catch (IOException lost) {
                 waitReason.waitsFor("source", lost);
@@ -235,7 +235,7 @@ public final class ChangeFollower implements Follower, AutoCloseable {
             target.passed(progress.earliestNanos());
             return true;
         } catch (IOException unreachable) {
-            LOG.warn("{}: the offset could not be stored, will try again: {}", options.name(), unreachable.getMessage());
+            LOG.warn("{}: failed to store the offset, will retry: {}", options.name(), unreachable.getMessage());
             return false;
         }
     }

@@ -36,8 +36,7 @@ public record FollowerStatus(
     public String toString() {
         String work = pending == 0 && problem.isEmpty() ? "up to date" : lag.toSeconds() + " s behind, " + pending + " changes pending";
         return name() + ": " + work + ", " + applied + " applied"
-                + (examples.isEmpty() ? "" : ", " + failed + " paths failed and are tried again, such as " + examples.getFirst().path()
-                        + " (" + examples.getFirst().reason() + ")")
+                + (examples.isEmpty() ? "" : ", " + failed + " paths failed and will be retried, such as " + examples.getFirst().path() + " (" + examples.getFirst().reason() + ")")
                 + (isPaused ? "; paused" : "")
                 + (problem.isEmpty() ? "" : "; waiting: " + problem);
     }

@@ -10,6 +10,6 @@ public final class NotYetException extends IOException {
     private static final long serialVersionUID = 1L;
 
     public NotYetException() {
-        super("it has to wait for other changes");
+        super("waiting for other changes");
     }
 }

@@ -138,12 +138,12 @@ public final class QueueFollower implements Follower, AutoCloseable {
     public void close() {
         threads.shutdownNow();
         try {
-            if (!threads.awaitTermination(10, TimeUnit.SECONDS)) LOG.warn("some changes of {} are still being applied", queue.name());
+            if (!threads.awaitTermination(10, TimeUnit.SECONDS)) LOG.warn("some changes from {} are still being applied", queue.name());
             save();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } catch (IOException away) {
-            LOG.warn("the failed paths could not be stored: {}", away.getMessage());
+            LOG.warn("failed to store the failed paths: {}", away.getMessage());
         }
     }
 }

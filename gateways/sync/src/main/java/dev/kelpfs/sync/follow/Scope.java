@@ -28,7 +28,7 @@ public record Scope(String directory, List<String> excluded, String buckets) {
     }
 
     private static String withoutSlash(String path) {
-        if (!path.startsWith("/")) throw new IllegalArgumentException("a path of a filer begins with /, got \"" + path + "\"");
+        if (!path.startsWith("/")) throw new IllegalArgumentException("filer path must start with /, got \"" + path + "\"");
         return path.length() > 1 && path.endsWith("/") ? withoutSlash(path.substring(0, path.length() - 1)) : path;
     }
 

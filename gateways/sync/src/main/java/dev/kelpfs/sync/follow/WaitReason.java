@@ -18,14 +18,14 @@ final class WaitReason {
     /** @param party {@code source} or {@code target} */
     void waitsFor(String party, Exception failure) {
         String text = party + ": " + failure.getMessage();
-        if (!text.equals(current)) LOG.warn("{} waits for the {}", name, text);
+        if (!text.equals(current)) LOG.warn("{}: waiting for the {}", name, text);
         current = text;
     }
 
     void solved(String party) {
         if (!current.startsWith(party)) return;
         current = "";
-        LOG.info("{}: the {} works again", name, party);
+        LOG.info("{}: the {} has recovered", name, party);
     }
 
     /** The current reason; empty if there is none. */

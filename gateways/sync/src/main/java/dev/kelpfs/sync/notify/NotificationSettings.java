@@ -55,7 +55,7 @@ public final class NotificationSettings {
      */
     public static ChangeQueue openSource(Configuration configuration, String reader) throws ConfigurationException {
         if (configuration.flag(KAFKA + ".enabled", false)) return provider(QueueProvider.class, KAFKA).openSource(configuration, reader);
-        throw new ConfigurationException("notification.toml must enable " + KAFKA + ", as the filer's does: other queues cannot be read");
+        throw new ConfigurationException("notification.toml must enable " + KAFKA + ", as on the filer; other queue types cannot be consumed");
     }
 
     /**
@@ -71,7 +71,7 @@ public final class NotificationSettings {
         return switch (kind) {
             case "webhook" -> webhook(configuration, MOST_MESSAGE_SECONDS);
             case "kafka", "nats", "amqp" -> provider(MessageQueueProvider.class, "notification." + kind).openMessages(configuration, files);
-            default -> throw new ConfigurationException("messages can go to webhook, kafka, nats or amqp, got \"" + kind + "\"");
+            default -> throw new ConfigurationException("message target must be webhook, kafka, nats or amqp, got \"" + kind + "\"");
         };
     }
 
@@ -103,15 +103,15 @@ public final class NotificationSettings {
         } catch (URISyntaxException unreadable) {
             // The text itself is left out here: its path is a secret of many services.
             throw new ConfigurationException(
-                    WEBHOOK + ".endpoint is no URL: " + unreadable.getReason() + " at position " + unreadable.getIndex(), unreadable);
+                    WEBHOOK + ".endpoint is not a valid URL: " + unreadable.getReason() + " at position " + unreadable.getIndex(), unreadable);
         }
-        throw new ConfigurationException(WEBHOOK + ".endpoint must be a URL as in https://example.com/hook, with its scheme and host");
+        throw new ConfigurationException(WEBHOOK + ".endpoint must be a URL with a scheme and host, such as https://example.com/hook");
     }
 
     /** Other characters cannot be sent in a header. The message must not show the token. */
     private static String token(String text) throws ConfigurationException {
         if (text.chars().allMatch(c -> c > ' ' && c <= '~')) return text;
-        throw new ConfigurationException(WEBHOOK + ".bearer_token may have only visible ASCII characters, and no spaces or line breaks");
+        throw new ConfigurationException(WEBHOOK + ".bearer_token must contain only printable ASCII characters, without spaces or line breaks");
     }
 
     private static int within(Configuration configuration, String key, int usual, int most) throws ConfigurationException {
@@ -127,7 +127,7 @@ public final class NotificationSettings {
                 types.add(Notification.Type.valueOf(name.strip().toUpperCase(Locale.ROOT)));
             } catch (IllegalArgumentException unknown) {
                 throw new ConfigurationException(
-                        WEBHOOK + ".event_types may have create, update, delete and rename, got \"" + name + "\"", unknown);
+                        WEBHOOK + ".event_types must contain only create, update, delete or rename, got \"" + name + "\"", unknown);
             }
         }
         return types;

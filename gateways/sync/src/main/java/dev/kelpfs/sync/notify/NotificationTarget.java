@@ -27,7 +27,7 @@ final class NotificationTarget implements ChangeTarget {
 
     @Override
     public void copy(Located entry) {
-        throw new IllegalStateException("existing entries are not sent, only changes");
+        throw new IllegalStateException("only changes are sent, not existing entries");
     }
 
     /** A receiver that does not answer gets the same change until it takes it. */

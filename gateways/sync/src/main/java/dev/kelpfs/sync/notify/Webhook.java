@@ -46,10 +46,10 @@ final class Webhook implements MessageQueue {
         if (!token.isEmpty()) request.header("Authorization", "Bearer " + token);
         int status = status(request.build());
         if (status / 100 == 2) return;
-        String text = receiver + " answered " + status;
-        if (REFUSALS.contains(status)) throw new RefusedException(text + " to the change of " + key);
-        if (status == GONE) throw new GoneException(text + ": it wants no messages any more");
-        throw new IOException(status / 100 == 3 ? text + ": it has moved; set the endpoint to the new address" : text);
+        String text = receiver + " returned " + status;
+        if (REFUSALS.contains(status)) throw new RefusedException(text + " for the change to " + key);
+        if (status == GONE) throw new GoneException(text + ": the receiver no longer accepts messages");
+        throw new IOException(status / 100 == 3 ? text + ": the receiver has moved; set the endpoint to the new address" : text);
     }
 
     private int status(HttpRequest request) throws IOException {
@@ -61,11 +61,11 @@ final class Webhook implements MessageQueue {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while sending a change");
         } catch (TimeoutException late) {
-            throw new IOException(receiver + " does not answer within " + timeout.toSeconds() + " s", late);
+            throw new IOException(receiver + " did not respond within " + timeout.toSeconds() + " s", late);
         } catch (ExecutionException failed) {
             Throwable cause = failed.getCause() == null ? failed : failed.getCause();
             String reason = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
-            throw new IOException(receiver + " does not answer: " + reason, cause);
+            throw new IOException(receiver + " did not respond: " + reason, cause);
         } finally {
             answer.cancel(true);
         }

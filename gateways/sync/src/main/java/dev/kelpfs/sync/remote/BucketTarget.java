@@ -83,7 +83,7 @@ final class BucketTarget implements ChangeTarget {
                 // The remote bucket keeps its name, so no object has to move.
                 mounts.mount(change.after().get().path(), location, origin(change), clock.instant());
             } else if (location != null) {
-                LOG.info("{} was deleted; its remote bucket {} at {} stays", path, location.getBucket(), location.getName());
+                LOG.info("{} was deleted; keeping its remote bucket {} on {}", path, location.getBucket(), location.getName());
             }
             mounts.unmount(path, clock.instant());
         }
@@ -124,17 +124,16 @@ final class BucketTarget implements ChangeTarget {
             remote = remote.substring(0, Math.min(MAX_NAME, remote.length())) + "-%04d".formatted(random.nextInt(10_000));
         }
         if (mounts.hasBucket(storage, remote)) {
-            throw new IOException("the bucket " + remote + " at " + storage + " belongs to another directory; rename " + directory.path());
+            throw new IOException("bucket " + remote + " on " + storage + " is mounted on another directory; rename " + directory.path());
         }
         RemoteStorage at = mounts.storage(storage);
         at.makeBucket(remote);
         if (!at.isEmpty(remote)) {
-            throw new IOException("the bucket " + remote + " at " + storage + " has objects already, such as those of an earlier " + name
-                    + ", which would be overwritten; empty or rename it, use -createBucketWithRandomSuffix, or mount it with remote.mount");
+            throw new IOException("bucket " + remote + " on " + storage + " already contains objects, possibly from an earlier " + name + ", which would be overwritten; empty or rename it, use -createBucketWithRandomSuffix, or mount" + " it with remote.mount");
         }
         mounts.mount(directory.path(), RemoteStorageLocation.newBuilder().setName(storage).setBucket(remote).setPath("/").build(),
                 origin, clock.instant());
-        LOG.info("{} is written back to the new bucket {} at {}", directory.path(), remote, storage);
+        LOG.info("writing back {} to new bucket {} on {}", directory.path(), remote, storage);
     }
 
     private void copyFiles(String directory) throws IOException {

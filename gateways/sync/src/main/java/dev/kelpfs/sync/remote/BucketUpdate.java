@@ -68,7 +68,7 @@ public final class BucketUpdate implements AutoCloseable {
         Mounts mounts = new Mounts(filer);
         try {
             Location found = mounts.now().locate(directory)
-                    .orElseThrow(() -> new IOException(directory + " is not below a mount; remote.mount lists them"));
+                    .orElseThrow(() -> new IOException(directory + " is not under a mount; run remote.mount to list mounts"));
             String prefix = found.key().isEmpty() || found.key().endsWith("/") ? found.key() : found.key() + "/";
             BucketUpdate update = new BucketUpdate(
                     filer, mounts, directory, new Location(found.storage(), found.bucket(), prefix), buckets, ticker);
@@ -147,7 +147,7 @@ public final class BucketUpdate implements AutoCloseable {
 
     /** Deletes an object that has no file, unless it was replaced since, or has got one. */
     public void delete(String path) throws IOException {
-        Location object = mounts.now().locate(path).orElseThrow(() -> new IOException(path + " is not mounted any more"));
+        Location object = mounts.now().locate(path).orElseThrow(() -> new IOException(path + " is no longer mounted"));
         if (filer.find(path).isEmpty()) target.deleteIfSame(object, objects.getOrDefault(path, ""));
     }
 

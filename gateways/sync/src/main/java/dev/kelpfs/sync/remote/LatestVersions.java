@@ -81,7 +81,7 @@ final class LatestVersions {
             Optional<RemoteObject> there = storage.find(place.bucket(), place.key());
             if (there.isPresent() && latest.filter(version -> hasTag(version, there.get().etag())).isPresent()) return;
             if (there.isPresent() && !isFromHere(object, there.get())) {
-                LOG.warn("{} was changed here, and its object {} was replaced at {}, which stays",
+                LOG.warn("{} changed locally, but its object {} was replaced on {}; keeping the remote object",
                         object, place.attribute(), place.storage());
             } else if (latest.isPresent()) {
                 upload(storage, object, latest.get(), place);
@@ -107,7 +107,7 @@ final class LatestVersions {
 
     private void upload(RemoteStorage storage, String object, Entry version, Location place) throws IOException {
         if (EntryContent.isEncryptedByGateway(version)) {
-            throw new IOException(object + " is encrypted by the S3 gateway, and can only be read there");
+            throw new IOException(object + " is encrypted by the S3 gateway and can only be read through it");
         }
         ObjectUpload.put(storage, place.bucket(), place.key(), (offset, length) -> rate.limit(filer.data().open(version, offset, length)),
                 EntryContent.size(version), version.getAttributes().getMime());

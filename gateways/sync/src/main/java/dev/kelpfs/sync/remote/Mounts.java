@@ -87,7 +87,7 @@ final class Mounts implements AutoCloseable {
         List<String> names = filer.list(RemoteMounts.DIRECTORY, "", "", PAGE).stream().map(Entry::getName)
                 .filter(name -> name.endsWith(RemoteMounts.CONFIGURATION_SUFFIX)).toList();
         if (names.size() == 1) return names.getFirst().substring(0, names.getFirst().length() - RemoteMounts.CONFIGURATION_SUFFIX.length());
-        throw new IOException(names.size() + " remote storages are configured; name the one for new buckets with -createBucketAt");
+        throw new IOException(names.size() + " remote storages are configured; select one for new buckets with -createBucketAt");
     }
 
     boolean isMounted(String directory) throws IOException {
@@ -107,7 +107,7 @@ final class Mounts implements AutoCloseable {
 
     RemoteStorage storage(String name) throws IOException {
         Optional<Entry> file = filer.find(RemoteMounts.DIRECTORY + "/" + name + RemoteMounts.CONFIGURATION_SUFFIX);
-        if (file.isEmpty()) throw new IOException("the remote storage " + name + " is not configured any more");
+        if (file.isEmpty()) throw new IOException("remote storage " + name + " is no longer configured");
         RemoteConf definition = RemoteConf.parseFrom(file.get().getContent());
         synchronized (this) {
             RemoteStorage known = open.get(definition);

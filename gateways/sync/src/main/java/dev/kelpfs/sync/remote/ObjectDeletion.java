@@ -49,7 +49,7 @@ final class ObjectDeletion {
         boolean isLink = !file.getHardLinkId().isEmpty();
         Location object = (isLink ? now.locate(gone.path()) : now.locate(gone.path(), file)).orElseThrow();
         if (hasNoReader(change, file, object)) deleteIfSame(object, etag);
-        else LOG.warn("{} stays at {}: {} was not deleted but got another name, which may need it", object.attribute(), object.storage(),
+        else LOG.warn("keeping {} on {}: {} was not deleted but exists under another name, which may still need the" + " object", object.attribute(), object.storage(),
                 gone.path());
     }
 
@@ -86,7 +86,7 @@ final class ObjectDeletion {
         return switch (notes.detach(path, filer.withContent(path, moved))) {
             case STORED -> true;
             case DELETED -> false;
-            case CHANGED -> throw new IOException(path + " was changed while its content was fetched");
+            case CHANGED -> throw new IOException(path + " was modified while its content was being fetched");
         };
     }
 

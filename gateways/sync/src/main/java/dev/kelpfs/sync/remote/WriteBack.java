@@ -47,7 +47,7 @@ public final class WriteBack implements AutoCloseable {
             FilerClient filer, String directory, long bytesPerSecond, Optional<Instant> from, InstantSource clock, Ticker ticker,
             RandomGenerator random) throws IOException {
         Mounts mounts = new Mounts(filer);
-        if (!mounts.isMounted(directory)) throw new IOException(directory + " is not mounted; remote.mount in weed shell lists the mounts");
+        if (!mounts.isMounted(directory)) throw new IOException(directory + " is not mounted; run remote.mount in weed shell to list mounts");
         String buckets = filer.configuration().getDirBuckets();
         Scope scope = new Scope(directory, List.of(), buckets.isEmpty() ? "/buckets" : buckets);
         OffsetStore offsets = new OffsetStore(filer, offsetKey(scope.directory()));

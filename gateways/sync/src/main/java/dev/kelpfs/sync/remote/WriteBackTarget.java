@@ -71,8 +71,8 @@ final class WriteBackTarget implements ChangeTarget {
         if (versions.upload(path)) return;
         Optional<Entry> file = filer.find(path).filter(entry -> !entry.getIsDirectory());
         if (file.isEmpty()) return;
-        if (EntryContent.isRemoteOnly(file.get())) throw new IOException(path + " has no content here, and its object is gone");
-        Location place = mounts.now().locate(path).orElseThrow(() -> new IOException(path + " is not mounted any more"));
+        if (EntryContent.isRemoteOnly(file.get())) throw new IOException(path + " has no local content, and its remote object is missing");
+        Location place = mounts.now().locate(path).orElseThrow(() -> new IOException(path + " is no longer mounted"));
         Location known = mounts.now().locate(path, file.get()).orElse(place);
         upload(mounts.storage(place.storage()), path, file.get(), place);
         if (!known.equals(place)) deletion.deleteIfSame(known, file.get().getRemoteEntry().getRemoteETag());
@@ -127,15 +127,15 @@ final class WriteBackTarget implements ChangeTarget {
                 || EntryContent.etag(entry).filter(etag::equals).isPresent();
         if (isKnown) return false;
         boolean isLater = there.get().modifiedEpochSeconds() > changedSeconds;
-        LOG.warn("{} was changed here, and its object {} was replaced at {}; the later change stays, that {}",
-                file.path(), target.attribute(), target.storage(), isLater ? "of the object" : "made here");
+        LOG.warn("conflict: {} changed locally and its object {} was replaced on {}; keeping the newer {}",
+                file.path(), target.attribute(), target.storage(), isLater ? "remote object" : "local file");
         if (isLater) notes.takesContent(file.path(), entry, target, there.get());
         return isLater;
     }
 
     private void upload(RemoteStorage storage, String path, Entry entry, Location target) throws IOException {
         if (EntryContent.isEncryptedByGateway(entry)) {
-            throw new IOException(path + " is encrypted by the S3 gateway, and can only be read there");
+            throw new IOException(path + " is encrypted by the S3 gateway and can only be read through it");
         }
         RemoteObject object = ObjectUpload.put(
                 storage, target.bucket(), target.key(), (offset, length) -> rate.limit(filer.data().open(entry, offset, length)),

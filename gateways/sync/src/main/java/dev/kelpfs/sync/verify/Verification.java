@@ -73,7 +73,7 @@ public final class Verification {
     /** @throws IOException if a filer does not answer, or there is no such directory */
     public Summary run() throws IOException {
         for (Side side : List.of(a, b)) {
-            if (side.filer.find(side.directory).isEmpty()) throw new IOException("there is no directory " + side.directory + " to compare");
+            if (side.filer.find(side.directory).isEmpty()) throw new IOException("cannot compare: directory " + side.directory + " does not exist");
         }
         compare(a.directory, b.directory);
         return new Summary(directories, files, recent, differences);

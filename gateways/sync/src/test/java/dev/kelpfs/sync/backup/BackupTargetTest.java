@@ -98,6 +98,6 @@ class BackupTargetTest {
         target.apply(new Change(3, Optional.of(directory), Optional.of(both), List.of()));
         assertThat(sink.paths).containsExactly("a");
         target.apply(new Change(4, Optional.of(both), Optional.of(directory), List.of()));
-        assertThat(sink.paths).as("what is below it stays").isEmpty();
+        assertThat(sink.paths).as("its children are kept").isEmpty();
     }
 }

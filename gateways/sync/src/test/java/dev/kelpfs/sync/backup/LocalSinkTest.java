@@ -52,7 +52,7 @@ class LocalSinkTest {
         assertThat(new LocalSink(disk, Path.of("/other")).id(false, random)).isNotEqualTo(id);
 
         String name = disk.list(ROOT).getFirst();
-        assertThat(LocalSink.isId(name)).as("left out when a restored backup is backed up: " + name).isTrue();
+        assertThat(LocalSink.isId(name)).as("excluded when a restored backup is backed up again: " + name).isTrue();
     }
 
     @Test
@@ -70,8 +70,8 @@ class LocalSinkTest {
             real.makeDirectory("open", withMode(0777));
             real.put("d/private", withMode(0600), text("hello"));
             real.put("d/shared", withMode(0640), text("hello"));
-            assertThat(permissions(directory.resolve("d"))).as("the next change needs to write there").isEqualTo("rwxr-x---");
-            assertThat(permissions(directory.resolve("open"))).as("others could make links there").isEqualTo("rwxrwxr-x");
+            assertThat(permissions(directory.resolve("d"))).as("must stay writable for later changes").isEqualTo("rwxr-x---");
+            assertThat(permissions(directory.resolve("open"))).as("others must not be able to create links").isEqualTo("rwxrwxr-x");
             assertThat(permissions(directory.resolve("d/private"))).isEqualTo("rw-------");
             assertThat(permissions(directory.resolve("d/shared"))).isEqualTo("rw-r-----");
         }

@@ -12,7 +12,7 @@ class ConflictRuleTest {
             for (long other = 1; other <= 3; other++) {
                 boolean here = ConflictRule.wins(time, 7, other, 9);
                 boolean there = ConflictRule.wins(other, 9, time, 7);
-                assertThat(here).as("%d against %d", time, other).isNotEqualTo(there);
+                assertThat(here).as("%d vs. %d", time, other).isNotEqualTo(there);
                 if (time != other) assertThat(here).isEqualTo(time > other);
             }
         }

@@ -37,7 +37,7 @@ class ChangeApplierTest {
         @Override
         public void apply(Change change) throws IOException {
             String path = change.paths().getFirst();
-            if (path.equals(BAD)) throw new IOException("an answer of 500");
+            if (path.equals(BAD)) throw new IOException("HTTP 500");
             if (path.equals(SLOW)) awaitEnd();
             taken.add(path);
         }
@@ -53,7 +53,7 @@ class ChangeApplierTest {
 
         @Override
         public void copy(Located entry) {
-            throw new IllegalStateException("nothing is copied here");
+            throw new IllegalStateException("unexpected copy");
         }
 
         @Override
@@ -88,7 +88,7 @@ class ChangeApplierTest {
                 applier.take(created(BAD, 2), 0);
                 firstFailure.await();
                 for (int i = 0; i < OTHERS; i++) applier.take(created("/good/" + i, 3 + i), 0);
-                Await.until("only the refused one is left", Await.LONGEST, () -> applier.counts().pending() == 1);
+                Await.until("only the rejected change is pending", Await.LONGEST, () -> applier.counts().pending() == 1);
                 assertThat(target.taken).hasSize(OTHERS);
             } finally {
                 others.countDown();
@@ -112,7 +112,7 @@ class ChangeApplierTest {
                 applier.take(created("/good/" + i, 3 + i), 0);
             }
             target.slowEnds.countDown();
-            Await.until("what had begun is applied", Await.LONGEST, () -> applier.counts().pending() == OTHERS);
+            Await.until("the in-flight change is applied", Await.LONGEST, () -> applier.counts().pending() == OTHERS);
             assertThat(target.taken).containsExactly(SLOW);
             applier.setPaused(false);
             applier.awaitAll();
@@ -131,7 +131,7 @@ class ChangeApplierTest {
             assertThat(applier.counts().failed()).isEqualTo(1);
             applier.skip(BAD);
             assertThat(applier.counts().failed()).isZero();
-            assertThat(applier.progress().failed()).as("also after a restart").isEqualTo(ByteString.EMPTY);
+            assertThat(applier.progress().failed()).as("the skip is persisted").isEqualTo(ByteString.EMPTY);
         }
     }
 

@@ -39,12 +39,12 @@ class FailedPathsTest {
         for (int i = 0; i < 11; i++) failures.add("/kept", 7, FailedPaths.WAITING, 0);
         assertThat(failures.all()).hasSize(2);
         assertThat(failures.add("/kept", 7, FailedPaths.WAITING, 0)).isTrue();
-        assertThat(failures.all()).as("a directory that stays is given up").hasSize(1);
+        assertThat(failures.all()).as("gives up on a directory that never goes away").hasSize(1);
     }
 
     @Test
     void failuresDoNotShortenTheWait() {
-        for (int i = 0; i < 20; i++) failures.add("/directory", 7, "the target is away", 0);
+        for (int i = 0; i < 20; i++) failures.add("/directory", 7, "the target is down", 0);
         failures.add("/directory", 7, FailedPaths.WAITING, 0);
         assertThat(failures.all()).singleElement().satisfies(item -> assertThat(item.getAttempts()).isEqualTo(1));
     }
@@ -53,7 +53,7 @@ class FailedPathsTest {
     void thereIsALimit() {
         for (int i = 0; i < FailedPaths.MAX_PATHS; i++) assertThat(failures.add("/" + i, 1, "lost", 0)).isTrue();
         assertThat(failures.add("/one more", 1, "lost", 0)).isFalse();
-        assertThat(failures.add("/5", 1, "lost", 0)).as("one that is known").isTrue();
+        assertThat(failures.add("/5", 1, "lost", 0)).as("already tracked path").isTrue();
         assertThat(failures.resolve("/5")).isTrue();
         assertThat(failures.add("/one more", 1, "lost", 0)).isTrue();
     }

@@ -19,7 +19,7 @@ class ScopeTest {
         assertThat(scope.contains("/buckets/x/no/file")).isFalse();
         assertThat(scope.contains("/bucketsx/file")).isFalse();
         assertThat(scope.contains("/buckets")).isFalse();
-        assertThat(scope.contains("/buckets/x/.uploads/1/part")).as("an unfinished upload").isFalse();
+        assertThat(scope.contains("/buckets/x/.uploads/1/part")).as("an incomplete upload").isFalse();
         assertThat(new Scope("/", List.of(), "/buckets").contains("/topics/.system/log/2026-12-20")).isFalse();
     }
 

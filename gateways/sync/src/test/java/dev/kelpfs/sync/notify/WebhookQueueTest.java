@@ -100,7 +100,7 @@ class WebhookQueueTest {
             status = 301;
             assertThatThrownBy(() -> queue.send(renamed())).hasMessageContaining("has moved").hasMessageNotContaining("/hook");
             receiver.stop(0);
-            assertThatThrownBy(() -> queue.send(renamed())).hasMessageContaining("does not answer");
+            assertThatThrownBy(() -> queue.send(renamed())).hasMessageContaining("did not respond");
         }
     }
 
@@ -147,7 +147,7 @@ class WebhookQueueTest {
         try (NotificationQueue queue = queue("EVENT_TYPES", "create,delete")) {
             assertThat(queue.wants(renamed())).isFalse();
         }
-        assertThatThrownBy(() -> queue("EVENT_TYPES", "move")).hasMessageContaining("create, update, delete and rename");
+        assertThatThrownBy(() -> queue("EVENT_TYPES", "move")).hasMessageContaining("create, update, delete or rename");
         assertThatThrownBy(() -> queue("BEARER_TOKEN", "a secret\n")).hasMessageContaining("bearer_token")
                 .hasMessageNotContaining("a secret");
         assertThatThrownBy(() -> queue("ENDPOINT", "example.com")).hasMessageContaining("endpoint must be a URL");

@@ -18,7 +18,7 @@ class WriteBackRuleTest {
 
     @Test
     void onlyWhatIsNewerThanItsObjectIsUploaded() {
-        assertThat(WriteBackRule.decide(LOCAL, HERE)).as("a file that was made here").isEqualTo(Action.UPLOAD);
+        assertThat(WriteBackRule.decide(LOCAL, HERE)).as("a locally created file").isEqualTo(Action.UPLOAD);
         assertThat(WriteBackRule.decide(mounted(LOCAL, 100, 100, "bucket/a/f"), HERE)).isEqualTo(Action.NOTHING);
         assertThat(WriteBackRule.decide(mounted(LOCAL, 101, 100, "bucket/a/f"), HERE)).isEqualTo(Action.UPLOAD);
     }

@@ -87,7 +87,7 @@ public final class IfHeader {
     }
 
     private static HttpException malformed(String header) {
-        return new HttpException(400, "the header If has not the form of RFC 4918, 10.4: " + header);
+        return new HttpException(400, "malformed If header (RFC 4918, 10.4): " + header);
     }
 
     /** The lock tokens that the client shows to have, whichever conditions hold. */

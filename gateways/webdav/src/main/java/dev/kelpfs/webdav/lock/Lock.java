@@ -55,7 +55,7 @@ public record Lock(String token, EntryPath path, boolean isShared, boolean isDee
     /** @throws IllegalArgumentException if the bytes are no lock */
     static Lock decode(String token, byte[] stored) {
         List<String> lines = List.of(new String(stored, StandardCharsets.UTF_8).split("\n", LINES));
-        if (lines.size() != LINES) throw new IllegalArgumentException("a lock has " + LINES + " lines, got " + lines.size());
+        if (lines.size() != LINES) throw new IllegalArgumentException("lock record must have " + LINES + " lines, got " + lines.size());
         return new Lock(token, EntryPath.parse(lines.get(0).replace("%0A", "\n").replace("%25", "%")), lines.get(1).equals("shared"),
                 lines.get(2).equals("infinity"), Long.parseLong(lines.get(3)), lines.get(4), lines.get(5));
     }

@@ -22,7 +22,7 @@ public record Locks(List<Lock> all, long nowSeconds) {
     public void requireUnlocked(EntryPath path, Submitted by) {
         List<Lock> covering = all.stream().filter(lock -> lock.covers(path)).toList();
         if (!covering.isEmpty() && covering.stream().noneMatch(lock -> isUsable(lock, by))) {
-            throw new HttpException(LOCKED, path + " is locked; send its lock token in the header If");
+            throw new HttpException(LOCKED, path + " is locked; send its lock token in the If header");
         }
     }
 

@@ -45,7 +45,7 @@ public record StoredLocks(FileTree files, InstantSource clock) {
                 Lock lock = Lock.decode(token, stored.toByteArray());
                 if (lock.expiry() > now) locks.add(lock);
             } catch (IllegalArgumentException damaged) {
-                LOG.error("a lock in {} cannot be read and does not hold: {}", FILE, damaged.getMessage());
+                LOG.error("ignoring corrupt lock in {}: {}", FILE, damaged.getMessage());
             }
         }));
         return new Locks(locks, now);
@@ -55,7 +55,7 @@ public record StoredLocks(FileTree files, InstantSource clock) {
     private void change(FileTree.Changes changes, UnaryOperator<List<Lock>> change) throws IOException {
         Optional<Entry> file = changes.find(FILE);
         List<Lock> changed = change.apply(new ArrayList<>(of(file).all()));
-        if (changed.size() > MOST) throw new HttpException(NO_ROOM, "there are " + MOST + " locks, and no more are possible");
+        if (changed.size() > MOST) throw new HttpException(NO_ROOM, "the limit of " + MOST + " locks has been reached");
         long now = clock.instant().getEpochSecond();
         Entry.Builder entry = file.orElseGet(Entry::getDefaultInstance).toBuilder().clearExtended();
         entry.getAttributesBuilder().setFileMode(MODE).setMtime(now);
@@ -90,12 +90,12 @@ public record StoredLocks(FileTree files, InstantSource clock) {
             Lock lock = new Lock(token, path, document.isShared(), wish.isDeep, now + wish.seconds, wish.by.holder(), document.owner());
             change(changes, all -> {
                 Locks locks = new Locks(all, now);
-                if (locks.isTaken(path, wish.isDeep, document.isShared())) throw new HttpException(LOCKED, path + " is locked already");
+                if (locks.isTaken(path, wish.isDeep, document.isShared())) throw new HttpException(LOCKED, path + " is already locked");
                 if (isNew) locks.requireUnlocked(path.parent(), wish.by);
                 all.add(lock);
                 long own = all.stream().filter(each -> each.holder().equals(lock.holder())).count();
                 if (own <= MOST_OF_ONE) return all;
-                throw new HttpException(NO_ROOM, lock.holder() + " has " + MOST_OF_ONE + " locks; others need some, too");
+                throw new HttpException(NO_ROOM, lock.holder() + " has reached the per-identity limit of " + MOST_OF_ONE + " locks");
             });
             if (isNew) changes.put(path, wish.newFile);
             return new Granted(lock, isNew);
@@ -105,7 +105,7 @@ public record StoredLocks(FileTree files, InstantSource clock) {
     /** Lets the lock whose token the request brings hold longer. @throws HttpException 412 if it has none for this path */
     public Lock refresh(EntryPath path, Submitted by, long seconds) throws IOException {
         return replace(path, by, lock -> Optional.of(lock.until(clock.instant().getEpochSecond() + seconds)),
-                new HttpException(412, "no lock of " + path + " has a token in the header If"));
+                new HttpException(412, "no token in the If header matches a lock on " + path));
     }
 
     /** Ends a lock. @throws HttpException 409 if the path has no lock with this token, or another identity made it */

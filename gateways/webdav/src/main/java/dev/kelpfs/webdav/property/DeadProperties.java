@@ -52,6 +52,6 @@ final class DeadProperties {
         int bytes = entry.getExtendedMap().entrySet().stream().filter(each -> each.getKey().startsWith(PREFIX))
                 .mapToInt(each -> each.getKey().length() + each.getValue().size()).sum();
         if (bytes <= MOST_BYTES) return;
-        throw new HttpException(NO_ROOM, "the properties of a file have at most " + MOST_BYTES + " bytes, these have " + bytes);
+        throw new HttpException(NO_ROOM, "file properties must be at most " + MOST_BYTES + " bytes, got " + bytes);
     }
 }

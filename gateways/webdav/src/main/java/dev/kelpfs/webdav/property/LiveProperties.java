@@ -60,7 +60,7 @@ public final class LiveProperties {
             case "getetag" -> isDirectory ? Optional.empty() : Optional.of(XmlText.escape(source.tag));
             case "getcontenttype" -> isDirectory ? Optional.empty() : Optional.of(XmlText.escape(attributes.getMime().isEmpty()
                     ? TypesByExtension.ofName(source.path.name()).orElse("application/octet-stream") : attributes.getMime()));
-            default -> throw new IllegalStateException(name + " is in the list, but has no value");
+            default -> throw new IllegalStateException("no value defined for live property " + name);
         };
     }
 

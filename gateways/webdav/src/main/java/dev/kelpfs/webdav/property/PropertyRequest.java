@@ -22,12 +22,12 @@ public record PropertyRequest(Optional<List<XmlName>> named, boolean onlyNames) 
     public static PropertyRequest parse(byte[] document) {
         if (document.length == 0) return new PropertyRequest(Optional.empty(), false);
         DavElement root = DavElement.parse(document);
-        if (!root.name().isDav("propfind")) throw new HttpException(400, "the body of PROPFIND is a DAV:propfind, got " + root.name());
+        if (!root.name().isDav("propfind")) throw new HttpException(400, "PROPFIND body must be a DAV:propfind, got " + root.name());
         Optional<DavElement> prop = root.child("prop");
         if (prop.isPresent()) return new PropertyRequest(Optional.of(names(prop.get())), false);
         if (root.child("propname").isPresent()) return new PropertyRequest(Optional.empty(), true);
         if (root.child("allprop").isPresent()) return new PropertyRequest(Optional.empty(), false);
-        throw new HttpException(400, "a DAV:propfind has prop, propname or allprop");
+        throw new HttpException(400, "DAV:propfind must contain prop, propname or allprop");
     }
 
     /** The answer repeats them for each entry. */
@@ -35,8 +35,7 @@ public record PropertyRequest(Optional<List<XmlName>> named, boolean onlyNames) 
         List<XmlName> names = prop.children().stream().map(DavElement::name).toList();
         int characters = names.stream().mapToInt(name -> name.namespace().length() + name.local().length()).sum();
         if (characters <= MOST_NAME_CHARACTERS) return names;
-        throw new HttpException(400, "the names of the properties in a DAV:propfind have at most " + MOST_NAME_CHARACTERS
-                + " characters together, with their namespaces, got " + characters + "; ask for fewer at once, or for allprop");
+        throw new HttpException(400, "property names in a DAV:propfind must total at most " + MOST_NAME_CHARACTERS + " characters including namespaces, got " + characters + "; request fewer properties or use allprop");
     }
 
     /** Writes the element {@code response} for one entry. */

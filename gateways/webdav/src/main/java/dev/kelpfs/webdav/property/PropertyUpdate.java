@@ -35,7 +35,7 @@ public record PropertyUpdate(List<Change> changes) {
     /** @throws HttpException 400 if the document is no {@code propertyupdate} */
     public static PropertyUpdate parse(byte[] document) {
         DavElement root = DavElement.parse(document);
-        if (!root.name().isDav("propertyupdate")) throw new HttpException(400, "the body of PROPPATCH is a DAV:propertyupdate");
+        if (!root.name().isDav("propertyupdate")) throw new HttpException(400, "PROPPATCH body must be a DAV:propertyupdate");
         List<Change> changes = new ArrayList<>();
         for (DavElement instruction : root.children()) {
             boolean isSet = instruction.name().isDav("set");

@@ -32,9 +32,9 @@ public record DavElement(Element element) {
             parser.setErrorHandler(null);
             return new DavElement(parser.parse(new ByteArrayInputStream(document)).getDocumentElement());
         } catch (SAXException wrong) {
-            throw new HttpException(400, "the body is no XML that can be used: " + wrong.getMessage());
+            throw new HttpException(400, "invalid XML in request body: " + wrong.getMessage());
         } catch (IOException | ParserConfigurationException impossible) {
-            throw new IllegalStateException("the parser of the JDK reads from memory", impossible);
+            throw new IllegalStateException("unexpected JDK parser failure on in-memory XML", impossible);
         }
     }
 
@@ -74,7 +74,7 @@ public record DavElement(Element element) {
     }
 
     private static void write(Element element, StringBuilder out, int depth) {
-        if (depth > DEEPEST) throw new HttpException(400, "elements are nested more than " + DEEPEST + " deep");
+        if (depth > DEEPEST) throw new HttpException(400, "XML nesting exceeds the maximum depth of " + DEEPEST);
         String namespace = element.getNamespaceURI() == null ? "" : element.getNamespaceURI();
         out.append('<').append(element.getLocalName()).append(" xmlns=\"").append(XmlText.escape(namespace)).append('"');
         NamedNodeMap attributes = element.getAttributes();

@@ -123,13 +123,13 @@ public final class ColdHarness {
     }
 
     private String render() {
-        MarkdownTable table = new MarkdownTable("GET 4 KiB, not in memory", "median", "of inline", "at least", "p50 ms", "p99 ms", "");
+        MarkdownTable table = new MarkdownTable("GET 4 KiB, uncached", "median", "vs. inline", "minimum", "p50 ms", "p99 ms", "");
         double inline = perSecond(ColdServer.Reads.INLINE);
         results.forEach((reads, all) -> {
             boolean own = reads == ColdServer.Reads.AS_IT_IS;
             double times = perSecond(reads) / inline;
             long failed = all.stream().mapToLong(LoadResult::failures).sum();
-            table.row(own ? "as it is" : "inline", text("%,.0f/s", perSecond(reads)), own ? text("%.2f", times) : "", own ? "1.8" : "",
+            table.row(own ? "default" : "inline", text("%,.0f/s", perSecond(reads)), own ? text("%.2f", times) : "", own ? "1.8" : "",
                     text("%.2f", Medians.of(all, result -> result.p50Nanos() / 1e6)),
                     text("%.2f", Medians.of(all, result -> result.p99Nanos() / 1e6)),
                     failed > 0 ? failed + " FAILED" : own && times < MIN_RATIO ? "MISSED" : "");

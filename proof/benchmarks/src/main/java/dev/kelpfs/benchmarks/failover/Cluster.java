@@ -124,7 +124,7 @@ final class Cluster implements AutoCloseable {
     void await(String what, Ticker ticker, Condition condition) throws InterruptedException {
         long startNanos = ticker.nanos();
         while (!condition.holds()) {
-            if (ticker.since(startNanos).compareTo(LONGEST) > 0) throw new AssertionError("not within " + LONGEST + ": " + what);
+            if (ticker.since(startNanos).compareTo(LONGEST) > 0) throw new AssertionError("timed out after " + LONGEST + " waiting until: " + what);
             requireNoneFailed(what);
             Thread.sleep(PAUSE);
         }
@@ -135,8 +135,7 @@ final class Cluster implements AutoCloseable {
             if (each.getValue().isAlive()) continue;
             int code = each.getValue().awaitExit(Await.LONGEST);
             if (TOLD_TO_END.contains(code)) continue;
-            throw new AssertionError(each.getKey() + " ended by itself with code " + code + " before this was true: " + what
-                    + "\n" + each.getValue().log().tail());
+            throw new AssertionError(each.getKey() + " exited unexpectedly with code " + code + " while waiting until: " + what + "\n" + each.getValue().log().tail());
         }
     }
 
@@ -153,8 +152,8 @@ final class Cluster implements AutoCloseable {
     }
 
     int awaitLeader() throws InterruptedException {
-        return Await.value("a master leads", Await.LONGEST, () -> {
-            requireNoneFailed("a master leads");
+        return Await.value("a leader is elected", Await.LONGEST, () -> {
+            requireNoneFailed("a leader is elected");
             for (int i = 0; i < SERVERS; i++) {
                 boolean leads = masterProcess(i).isAlive()
                         && asking.text(master(i) + "/cluster/status").contains("\"IsLeader\":true");

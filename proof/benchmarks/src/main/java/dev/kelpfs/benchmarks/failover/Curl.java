@@ -46,7 +46,7 @@ final class Curl {
             process.waitFor();
             return answer;
         } catch (IOException noCurl) {
-            throw new UncheckedIOException("this measurement needs curl (apt-get install curl)", noCurl);
+            throw new UncheckedIOException("this benchmark requires curl (apt-get install curl)", noCurl);
         }
     }
 }

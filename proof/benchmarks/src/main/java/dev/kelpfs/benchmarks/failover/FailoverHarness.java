@@ -20,7 +20,7 @@ public final class FailoverHarness {
     private final FailoverOptions options;
     private final Ticker ticker;
     private final TextClient asking;
-    private final MarkdownTable table = new MarkdownTable("", "rounds", "least", "median", "most", "asked for", "");
+    private final MarkdownTable table = new MarkdownTable("", "rounds", "min", "median", "max", "target", "");
     private final MachineSpeed yardstick;
     private boolean failed;
 
@@ -69,8 +69,8 @@ public final class FailoverHarness {
             yardstick.measure();
             fresh.measure(form);
         }
-        row(form.label + ", empty directories, to the first id", fresh.plainMillis(), START_MILLIS, START_MILLIS, 0);
-        row(form.label + ", empty directories, to the first id with 001",
+        row(form.label + ", empty directories, time to first id", fresh.plainMillis(), START_MILLIS, START_MILLIS, 0);
+        row(form.label + ", empty directories, time to first id with replication 001",
                 fresh.copiedMillis(), START_MILLIS, START_MILLIS, fresh.refused());
         if (options.rounds() == 0) return;
         try (TestDirectory directory = TestDirectory.create("bench-failover");
@@ -80,9 +80,9 @@ public final class FailoverHarness {
                 yardstick.measure();
                 LeaderDeaths.Figures figures = deaths.measure(death, options.rounds(), form.label);
                 String what = form.label + ", leader " + death.word;
-                row(what + ", to the next write by curl", figures.curlMillis(), death.medianMillis, death.mostMillis, 0);
-                row(what + ", to the next write by our client", figures.clientMillis(), death.medianMillis, death.mostMillis, 0);
-                table.row(what + ", lookups at a survivor", Long.toString(figures.lookups()), "", "", "", "0 failed",
+                row(what + ", time to next write (curl)", figures.curlMillis(), death.medianMillis, death.mostMillis, 0);
+                row(what + ", time to next write (Kelp client)", figures.clientMillis(), death.medianMillis, death.mostMillis, 0);
+                table.row(what + ", lookups on a surviving master", Long.toString(figures.lookups()), "", "", "", "0 failed",
                         figures.failedLookups() == 0 ? "0 failed" : figures.failedLookups() + " FAILED");
                 failed |= figures.failedLookups() > 0;
             }
@@ -98,14 +98,14 @@ public final class FailoverHarness {
             int few = Math.min(options.rounds(), FEW_ROUNDS);
             if (options.measures("rack")) outages(what + "rack of " + cluster.rack() + " killed", 1_000, 2_000, few, cluster::killRack);
             if (options.measures("reconnect")) {
-                outages(what + "all servers killed and started", KNOWN_MILLIS, KNOWN_MILLIS, few, cluster::reconnectAll);
+                outages(what + "all servers killed and restarted", KNOWN_MILLIS, KNOWN_MILLIS, few, cluster::reconnectAll);
             }
             if (options.measures("restart")) {
-                outages(what + "all servers and masters killed and started", KNOWN_MILLIS, KNOWN_MILLIS, few, cluster::restartAll);
+                outages(what + "all servers and masters killed and restarted", KNOWN_MILLIS, KNOWN_MILLIS, few, cluster::restartAll);
             }
             if (options.measures("idle")) {
-                figure(what + "processor of the leader while nothing happens", 100 * cluster.idleShare(), "% of a core", 5);
-                figure(what + "memory of the leader for each copy of a volume", cluster.bytesPerCopy(), "bytes", 600);
+                figure(what + "leader CPU when idle", 100 * cluster.idleShare(), "% of a core", 5);
+                figure(what + "leader memory per volume replica", cluster.bytesPerCopy(), "bytes", 600);
             }
         }
     }
@@ -119,19 +119,19 @@ public final class FailoverHarness {
             outages.add(outage);
             System.out.println(what + ", round " + round + " of " + rounds + ": " + outage);
         }
-        row(what + ", to the next write by our client",
+        row(what + ", time to next write (Kelp client)",
                 outages.stream().map(LargeCluster.Outage::writeMillis).toList(), medianLimit, mostLimit, 0);
-        row(what + ", until the leader knows who is up",
+        row(what + ", time until the leader's topology converges",
                 outages.stream().map(LargeCluster.Outage::knownMillis).toList(), KNOWN_MILLIS, KNOWN_MILLIS, 0);
-        row(what + ", processor time of the leader until then",
+        row(what + ", leader CPU time until convergence",
                 outages.stream().map(LargeCluster.Outage::processorMillis).toList(), KNOWN_MILLIS, KNOWN_MILLIS, 0);
-        figure(what + ", memory of the leader at most",
+        figure(what + ", peak leader memory",
                 outages.stream().mapToLong(LargeCluster.Outage::residentBytes).max().orElse(0) / 1e6, "MB", Double.MAX_VALUE);
         long lookups = outages.stream().mapToLong(LargeCluster.Outage::lookups).sum();
         long lost = outages.stream().mapToLong(LargeCluster.Outage::failedLookups).sum();
         failed |= lost > 0;
         if (lookups > 0) {
-            table.row(what + ", lookups meanwhile", Long.toString(lookups), "", "", "", "0 failed",
+            table.row(what + ", lookups during the outage", Long.toString(lookups), "", "", "", "0 failed",
                     lost == 0 ? "0 failed" : lost + " FAILED");
         }
     }
@@ -145,9 +145,9 @@ public final class FailoverHarness {
         System.out.println("six processes: restart with " + options.volumes() + " volumes");
         ManyVolumes.Figures figures =
                 ManyVolumes.measure(options.weed(), asking, ticker, yardstick, options.volumes(), options.restarts());
-        String what = "six processes, all killed and started again with " + options.volumes() + " volumes, to ";
-        row(what + "the next write", figures.writeMillis(), START_MILLIS, START_MILLIS, 0);
-        row(what + "all volumes found at all masters", figures.foundMillis(), START_MILLIS, START_MILLIS, 0);
+        String what = "six processes, all killed and restarted with " + options.volumes() + " volumes, time ";
+        row(what + "to next write", figures.writeMillis(), START_MILLIS, START_MILLIS, 0);
+        row(what + "until every master finds all volumes", figures.foundMillis(), START_MILLIS, START_MILLIS, 0);
     }
 
     private void row(String what, List<Long> millis, long medianLimit, long mostLimit, int failures) {
@@ -156,7 +156,7 @@ public final class FailoverHarness {
         double[] sorted = millis.stream().mapToDouble(Long::doubleValue).sorted().toArray();
         double median = Medians.of(millis, Long::doubleValue);
         double most = sorted[sorted.length - 1];
-        String limit = medianLimit == mostLimit ? text((double) mostLimit) : text((double) medianLimit) + ", most " + text((double) mostLimit);
+        String limit = medianLimit == mostLimit ? text((double) mostLimit) : text((double) medianLimit) + ", max " + text((double) mostLimit);
         String remark = failures > 0 ? failures + " FAILED" : median > medianLimit || most > mostLimit ? "MISSED" : "";
         table.row(what, Integer.toString(millis.size()), text(sorted[0]), text(median), text(most), limit, remark);
     }

@@ -28,17 +28,17 @@ record FailoverOptions(
 
     FailoverOptions {
         only = List.copyOf(only);
-        if (!PARTS.containsAll(only)) throw new IllegalArgumentException("-only is some of " + PARTS + ", got " + only);
-        if (rounds < 0 || rounds > 1_000) throw new IllegalArgumentException("-rounds is 0 to 1000, got " + rounds);
-        if (fresh < 0 || fresh > 100) throw new IllegalArgumentException("-fresh is 0 to 100, got " + fresh);
+        if (!PARTS.containsAll(only)) throw new IllegalArgumentException("-only must be a subset of " + PARTS + ", got " + only);
+        if (rounds < 0 || rounds > 1_000) throw new IllegalArgumentException("-rounds must be between 0 and 1000, got " + rounds);
+        if (fresh < 0 || fresh > 100) throw new IllegalArgumentException("-fresh must be between 0 and 100, got " + fresh);
         if (servers < 0 || servers > MAX_SERVERS) {
-            throw new IllegalArgumentException("-servers is 0 to " + MAX_SERVERS + ", got " + servers);
+            throw new IllegalArgumentException("-servers must be between 0 and " + MAX_SERVERS + ", got " + servers);
         }
         int most = servers == 0 ? MAX_VOLUMES : MAX_SIMULATED_VOLUMES;
         if (volumes < servers || volumes > most) {
-            throw new IllegalArgumentException("-volumes is " + servers + " to " + most + ", got " + volumes);
+            throw new IllegalArgumentException("-volumes must be between " + servers + " and " + most + ", got " + volumes);
         }
-        if (restarts < 1 || restarts > 100) throw new IllegalArgumentException("-restarts is 1 to 100, got " + restarts);
+        if (restarts < 1 || restarts > 100) throw new IllegalArgumentException("-restarts must be between 1 and 100, got " + restarts);
     }
 
     boolean measures(String part) {
@@ -87,11 +87,11 @@ record FailoverOptions(
         try {
             return Integer.parseInt(text);
         } catch (NumberFormatException noNumber) {
-            throw new IllegalArgumentException("cannot read the number in \"" + argument + "\"\n" + USAGE, noNumber);
+            throw new IllegalArgumentException("invalid number in \"" + argument + "\"\n" + USAGE, noNumber);
         }
     }
 
     private static IllegalArgumentException unreadable(String argument) {
-        return new IllegalArgumentException("cannot read \"" + argument + "\"\n" + USAGE);
+        return new IllegalArgumentException("invalid argument \"" + argument + "\"\n" + USAGE);
     }
 }

@@ -75,7 +75,7 @@ final class LargeCluster implements AutoCloseable {
         try {
             long startNanos = ticker.nanos();
             cluster.awaitKnown();
-            System.out.printf("%s are known after %.1f s%n", cluster.describe(), ticker.since(startNanos).toMillis() / 1000.0);
+            System.out.printf("%s registered after %.1f s%n", cluster.describe(), ticker.since(startNanos).toMillis() / 1000.0);
         } catch (Throwable failed) {
             cluster.close();
             throw failed;
@@ -142,7 +142,7 @@ final class LargeCluster implements AutoCloseable {
         long startNanos = ticker.nanos();
         simulated.killRack();
         long writeMillis = awaitWrite(startNanos);
-        await("the volumes of the rack are gone", () -> !isFound(leader, 1) && !isFound(leader, simulated.lastVolumeOfFirstRack()));
+        await("the rack's volumes are gone", () -> !isFound(leader, 1) && !isFound(leader, simulated.lastVolumeOfFirstRack()));
         Outage outage = outage(startNanos, writeMillis, leader, before, asked);
         simulated.startRack();
         return outage;
@@ -157,7 +157,7 @@ final class LargeCluster implements AutoCloseable {
         simulated.startAll();
         long writeMillis = awaitWrite(startNanos);
         int next = awaitConnected();
-        if (next != leader) System.out.println("Another master leads now");
+        if (next != leader) System.out.println("The leader has changed");
         return outage(startNanos, writeMillis, next, next == leader ? before : 0, null);
     }
 

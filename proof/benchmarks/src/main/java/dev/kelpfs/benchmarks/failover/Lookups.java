@@ -48,7 +48,7 @@ final class Lookups {
         try {
             HttpResponse<String> answer = asking.ask(question, LIMIT);
             boolean found = answer.statusCode() == 200 && answer.body().contains(expected);
-            if (!found) System.out.println("lookup " + question + " answered " + answer.statusCode() + " " + answer.body());
+            if (!found) System.out.println("lookup " + question + " returned " + answer.statusCode() + " " + answer.body());
             return found;
         } catch (IOException away) {
             System.out.println("lookup " + question + " failed: " + away);

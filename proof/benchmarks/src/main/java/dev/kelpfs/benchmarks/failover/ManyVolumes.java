@@ -42,7 +42,7 @@ final class ManyVolumes {
             cluster.startAll();
             cluster.awaitHealthy();
             Set<String> ids = grow(cluster, asking, volumes);
-            Await.until("a write", Await.LONGEST, () -> curl.write(cluster.master(0)));
+            Await.until("a write succeeds", Await.LONGEST, () -> curl.write(cluster.master(0)));
             Figures figures = new Figures(new ArrayList<>(), new ArrayList<>());
             for (int restart = 1; restart <= restarts; restart++) {
                 System.out.println("restart " + restart + " of " + restarts);
@@ -65,7 +65,7 @@ final class ManyVolumes {
         String master = cluster.master(cluster.awaitLeader());
         Set<String> ids = new HashSet<>();
         for (int asked = 0; ids.size() < volumes; asked++) {
-            if (asked > volumes / BATCH * 2 + 2) throw new IllegalStateException("the cluster has " + ids.size() + " volumes only");
+            if (asked > volumes / BATCH * 2 + 2) throw new IllegalStateException("the cluster has only " + ids.size() + " volumes");
             int count = Math.min(BATCH, volumes - ids.size());
             asking.text(master + "/vol/grow?count=" + count + "&collection=c" + asked);
             Matcher found = VOLUME.matcher(asking.text(master + "/vol/status"));

@@ -24,7 +24,7 @@ final class TextClient implements AutoCloseable {
     /** The body of a GET. @throws IOException if the response is not 200, or takes more than some seconds */
     String text(String hostAndPath) throws IOException, InterruptedException {
         HttpResponse<String> answer = ask(hostAndPath, Duration.ofSeconds(30));
-        if (answer.statusCode() != 200) throw new IOException(hostAndPath + " answered " + answer.statusCode() + " " + answer.body());
+        if (answer.statusCode() != 200) throw new IOException(hostAndPath + " returned " + answer.statusCode() + " " + answer.body());
         return answer.body();
     }
 

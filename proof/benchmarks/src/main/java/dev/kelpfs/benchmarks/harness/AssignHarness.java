@@ -24,15 +24,14 @@ public final class AssignHarness {
             return;
         }
         List<AssignScaling.Round> rounds = AssignScaling.measure(options.weed(), options.rounds(), Ticker.system());
-        MarkdownTable table = new MarkdownTable("", "median", "lowest", "highest", "wanted", "");
+        MarkdownTable table = new MarkdownTable("", "median", "min", "max", "target", "");
         row(table, "dir/assign, 1,000 volumes on 10 servers", "%,.0f/s", rounds, round -> round.few().perSecond());
         row(table, "dir/assign, a million volumes on 1,000 servers", "%,.0f/s", rounds, round -> round.many().perSecond());
-        row(table, "processor time of the master for one, 1,000 volumes", "%.1f µs", rounds, round -> round.few().processorMicros());
-        row(table, "processor time of the master for one, a million", "%.1f µs", rounds, round -> round.many().processorMicros());
-        row(table, "  times as long", "%.2f", rounds, AssignScaling.Round::timesAsLong);
+        row(table, "master CPU time per assign, 1,000 volumes", "%.1f µs", rounds, round -> round.few().processorMicros());
+        row(table, "master CPU time per assign, a million volumes", "%.1f µs", rounds, round -> round.many().processorMicros());
+        row(table, "  ratio", "%.2f", rounds, AssignScaling.Round::timesAsLong);
         double times = Medians.of(rounds, AssignScaling.Round::timesAsLong);
-        System.out.println("\nKelp " + KelpVersion.RELEASE + ", JDK " + Runtime.version() + ", " + rounds.size() + " rounds\n\n"
-                + table.render() + "\nWanted: at most " + TIMES_AT_MOST + " times as long" + (times > TIMES_AT_MOST ? ", MISSED" : ""));
+        System.out.println("\nKelp " + KelpVersion.RELEASE + ", JDK " + Runtime.version() + ", " + rounds.size() + " rounds\n\n" + table.render() + "\nTarget: a ratio of at most " + TIMES_AT_MOST + (times > TIMES_AT_MOST ? ", MISSED" : ""));
     }
 
     private static void row(

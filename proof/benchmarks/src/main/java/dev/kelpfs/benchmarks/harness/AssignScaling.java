@@ -63,11 +63,11 @@ final class AssignScaling {
             process = ManagedProcess.start(ProcessPlan.of(name, directory.path(), List.of(weed.toString()))
                     .withEnvironment("KELP_JAVA_OPTS", MEMORY)
                     .withArguments("master", "-ip=" + HOST, "-port=" + ports.http(), "-mdir=" + directory.resolve(name)));
-            process.awaitUntil("the master listens", LIMIT, () -> MeasuredServers.canConnect(address));
+            process.awaitUntil("the master is listening", LIMIT, () -> MeasuredServers.canConnect(address));
             servers = new SimulatedServers(runtime, new ServerAddress(HOST, ports.http(), ports.grpc()), count, volumesEach);
             for (int server = 1; server <= count; server++) {
                 int last = server * volumesEach;
-                process.awaitUntil("it knows the volumes of server " + server + " of " + count, LIMIT, () -> http.isKnown(address, last));
+                process.awaitUntil("the volumes of server " + server + " of " + count + " are registered", LIMIT, () -> http.isKnown(address, last));
             }
         }
 
@@ -93,7 +93,7 @@ final class AssignScaling {
                 if (round > 0) measured.add(now);
             }
             int lost = few.servers.disconnected() + many.servers.disconnected();
-            if (lost > 0) throw new IOException("the masters have disconnected " + lost + " servers");
+            if (lost > 0) throw new IOException("the masters disconnected " + lost + " servers");
             return measured;
         }
     }
@@ -102,7 +102,7 @@ final class AssignScaling {
         Duration before = master.process.status().processorTime();
         LoadResult result = load.run(Workload.get(master.address, targets), CONNECTIONS, LOAD);
         if (result.failures() > 0) {
-            throw new IOException(result.failures() + " assignments failed or took longer than two seconds; is the machine busy?");
+            throw new IOException(result.failures() + " assign requests failed or took longer than two seconds; is the machine busy?");
         }
         Duration processor = master.process.status().processorTime().minus(before);
         return new Rate(result.perSecond(), processor.toNanos() / NANOS_PER_MICRO / result.requests());

@@ -9,7 +9,7 @@ import java.util.Locale;
 /** A table of how long programs take, beside what they are compared with. For one thread. */
 final class ComparedTimes {
     private final Ticker ticker = Ticker.system();
-    private final MarkdownTable table = new MarkdownTable("", "median", "wanted", "");
+    private final MarkdownTable table = new MarkdownTable("", "median", "target", "");
     private final Runnable finished;
 
     /** @param finished called after everything that was timed */
@@ -48,7 +48,7 @@ final class ComparedTimes {
     /** Adds a row for what is compared. @param atMost how many times as long it may take */
     void compared(String name, List<Double> seconds, List<Double> usual, double atMost) {
         double times = median(seconds) / median(usual);
-        row("  " + name, text("%.2f s", median(seconds)) + text(", %.2f times", times), text("<= %.2f times", atMost),
+        row("  " + name, text("%.2f s", median(seconds)) + text(", %.2fx", times), text("<= %.2fx", atMost),
                 times > atMost ? "MISSED" : "");
     }
 

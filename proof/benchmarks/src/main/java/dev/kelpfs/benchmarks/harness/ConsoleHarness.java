@@ -28,7 +28,7 @@ public final class ConsoleHarness {
     private static final Duration IDLE = Duration.ofSeconds(60);
 
     private final Ticker ticker = Ticker.system();
-    private final MarkdownTable table = new MarkdownTable("", "first", "median", "longest", "wanted", "");
+    private final MarkdownTable table = new MarkdownTable("", "first", "median", "max", "target", "");
 
     private ConsoleHarness() {}
 
@@ -47,14 +47,14 @@ public final class ConsoleHarness {
 
     private void measure(RoundsOptions options) throws IOException, InterruptedException {
         try (HttpFiles http = new HttpFiles(); TestDirectory directory = TestDirectory.create("bench-console")) {
-            System.out.printf(Locale.ROOT, "writing %,d names%n", OBJECTS);
+            System.out.printf(Locale.ROOT, "writing %,d entries%n", OBJECTS);
             LargePrefix.write(directory.resolve("data/filer"), OBJECTS);
             try (S3Servers servers = new S3Servers(http, options.weed(), directory);
                     SimulatedVolumeServers simulated = new SimulatedVolumeServers(
                             List.of(address(servers)), SERVERS, VOLUMES / SERVERS, ticker)) {
                 servers.kelp().awaitUntil("the master knows all volume servers", LONGEST_START,
                         () -> simulated.connectedTo(address(servers)) == SERVERS);
-                System.out.println("idle, without and with a console");
+                System.out.println("measuring idle CPU without and with the console");
                 Thread.sleep(SETTLED);
                 double before = share(servers.kelp());
                 double with;
@@ -66,13 +66,11 @@ public final class ConsoleHarness {
                     own = (double) (processorMillis(console.process()) - startMillis) / IDLE.toMillis();
                     console.logIn();
                     for (String page : pages(console)) time(console, page, options.rounds());
-                    System.out.printf(Locale.ROOT, "%nKelp %s, JDK %s, %d rounds; %d volume servers, %,d volumes, %,d objects below %s%n%n"
-                                    + "%s%n",
+                    System.out.printf(Locale.ROOT, "%nKelp %s, JDK %s, %d rounds; %d volume servers, %,d volumes, %,d objects under" + " %s%n%n%s%n",
                             KelpVersion.RELEASE, Runtime.version(), options.rounds(), SERVERS, VOLUMES, OBJECTS, LargePrefix.PREFIX,
                             table.render());
                 }
-                System.out.printf(Locale.ROOT, "shares of a core while nobody looks: the console %.2f %% (wanted: at most %.0f %%);"
-                                + " master, filer and gateway %.2f %% before, %.2f %% beside it, %.2f %% after it%n",
+                System.out.printf(Locale.ROOT, "idle CPU, as a share of one core: console %.2f %% (target: at most %.0f %%);" + " master, filer and gateway %.2f %% before, %.2f %% with and %.2f %% after the console%n",
                         100 * own, 100 * MOST_SHARE, 100 * before, 100 * with, 100 * share(servers.kelp()));
             }
         }

@@ -46,7 +46,7 @@ final class ConsolePages implements AutoCloseable {
         ConsolePages started = new ConsolePages(port, process);
         boolean isUp = false;
         try {
-            process.awaitUntil("the console answers", START_LIMIT, () -> started.get("login").statusCode() == 200);
+            process.awaitUntil("the console responds", START_LIMIT, () -> started.get("login").statusCode() == 200);
             isUp = true;
             return started;
         } finally {
@@ -67,7 +67,7 @@ final class ConsolePages implements AutoCloseable {
                 .header("Content-Type", "application/x-www-form-urlencoded")
                 .POST(BodyPublishers.ofString("key=" + S3Servers.ACCESS_KEY + "&secret=" + S3Servers.SECRET_KEY)).build();
         HttpResponse<String> answer = client.send(request, BodyHandlers.ofString());
-        if (!answer.body().contains("Log out")) throw new IOException("the console refuses the key: " + answer.body());
+        if (!answer.body().contains("Log out")) throw new IOException("the console rejected the access key: " + answer.body());
     }
 
     private HttpResponse<String> get(String page) throws IOException, InterruptedException {
@@ -80,13 +80,13 @@ final class ConsolePages implements AutoCloseable {
         HttpResponse<String> answer = get(page);
         double millis = ticker.since(startNanos).toNanos() / 1e6;
         if (answer.statusCode() == 200) return millis;
-        throw new IOException("page " + page + " answered " + answer.statusCode() + ": " + answer.body());
+        throw new IOException("page " + page + " returned " + answer.statusCode() + ": " + answer.body());
     }
 
     /** The page that "Next" leads to. */
     String next(String page) throws IOException, InterruptedException {
         Matcher link = NEXT.matcher(get(page).body());
-        if (!link.find()) throw new IOException("page " + page + " has no next one");
+        if (!link.find()) throw new IOException("page " + page + " has no Next link");
         return link.group(1).replace("&amp;", "&");
     }
 

@@ -110,7 +110,7 @@ public final class CopiesHarness {
 
     private String render() {
         MarkdownTable table =
-                new MarkdownTable("POST 1 KiB, raw", "median", "of 000", "at least", "CPU µs/request", "p50 ms", "p99 ms", "");
+                new MarkdownTable("POST 1 KiB, raw", "median", "vs. 000", "minimum", "CPU µs/request", "p50 ms", "p99 ms", "");
         double one = Medians.of(requireNonNull(samples.get(Copies.ONE)), Sample::perSecond);
         for (Copies copies : Copies.values()) {
             List<Sample> all = requireNonNull(samples.get(copies));

@@ -33,7 +33,7 @@ final class CopyServers implements AutoCloseable {
             master = start("master", "-mdir=" + directory.resolve("mdir"));
             first = startVolume("first");
             second = startVolume("second");
-            first.process().awaitUntil("ids with two copies can be had", START_LIMIT, () -> {
+            first.process().awaitUntil("ids with two replicas can be assigned", START_LIMIT, () -> {
                 http.assign(master.address(), 1, "&replication=001");
                 return true;
             });
@@ -88,7 +88,7 @@ final class CopyServers implements AutoCloseable {
             try {
                 open.pop().close();
             } catch (Exception failed) {
-                throw new IllegalStateException("a process or port could not be given back", failed);
+                throw new IllegalStateException("failed to release a process or port", failed);
             }
         }
     }

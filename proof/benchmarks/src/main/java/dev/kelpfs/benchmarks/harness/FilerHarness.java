@@ -21,7 +21,7 @@ public final class FilerHarness {
     private final FilerOptions options;
     private final Ticker ticker = Ticker.system();
     private final Seed seed = Seed.announced("bench filer");
-    private final MarkdownTable table = new MarkdownTable("", "median", "", "wanted", "of the server");
+    private final MarkdownTable table = new MarkdownTable("", "median", "", "target", "server");
     private long failures;
 
     private FilerHarness(FilerOptions options) {
@@ -53,9 +53,7 @@ public final class FilerHarness {
             if (needsServer) withServer(load, directory);
             if (options.parts().contains(FilerOptions.NAMES)) names();
         }
-        return "Kelp " + KelpVersion.RELEASE + ", JDK " + Runtime.version() + ", " + Runtime.getRuntime().availableProcessors()
-                + " cores shared by server and load; " + generator + ", " + common.connections() + " keep-alive connections; medians of "
-                + common.rounds() + " rounds of " + common.seconds() + " s; small files have 1 KiB";
+        return "Kelp " + KelpVersion.RELEASE + ", JDK " + Runtime.version() + ", " + Runtime.getRuntime().availableProcessors() + " cores shared by server and load generator; " + generator + ", " + common.connections() + " keep-alive connections; medians of " + common.rounds() + " rounds of " + common.seconds() + " s; small files are 1 KiB";
     }
 
     private void withServer(LoadGenerator load, TestDirectory directory) throws IOException, InterruptedException {

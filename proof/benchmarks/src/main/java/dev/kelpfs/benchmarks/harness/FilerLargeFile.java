@@ -62,7 +62,7 @@ final class FilerLargeFile {
         double path = Medians.of(byPath, rate -> rate);
         double percent = 100 * path / id;
         table.row(method + " of 64 MiB by file id", text("%,.0f MiB/s", id), "", "", "");
-        table.row(method + " of " + size + " by path", text("%,.0f MiB/s", path), text("%.0f %% of that by id", percent),
+        table.row(method + " of " + size + " by path", text("%,.0f MiB/s", path), text("%.0f %% of the by-id rate", percent),
                 "at least " + LEAST_PERCENT + " %" + (percent < LEAST_PERCENT ? " MISSED" : ""), "");
     }
 

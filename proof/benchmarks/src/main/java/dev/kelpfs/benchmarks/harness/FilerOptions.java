@@ -48,13 +48,13 @@ record FilerOptions(HarnessOptions common, Set<String> parts, int names, int ren
     private static Set<String> parts(String text) {
         Set<String> parts = new TreeSet<>(List.of(text.split(",")));
         if (ALL.containsAll(parts)) return parts;
-        throw new IllegalArgumentException("-only is some of " + new TreeSet<>(ALL) + ", got " + text);
+        throw new IllegalArgumentException("-only must be a subset of " + new TreeSet<>(ALL) + ", got " + text);
     }
 
     private static int number(String argument, String value, int least, int most) {
         if (value.matches("[0-9]{1,9}") && Integer.parseInt(value) >= least && Integer.parseInt(value) <= most) {
             return Integer.parseInt(value);
         }
-        throw new IllegalArgumentException("a number from " + least + " to " + most + " is expected in " + argument);
+        throw new IllegalArgumentException("expected a number between " + least + " and " + most + " in " + argument);
     }
 }

@@ -39,7 +39,7 @@ final class FilerRenames {
     void measure(InetSocketAddress filer, MarkdownTable table) throws IOException, InterruptedException {
         ServerAddress address = ServerAddress.parse(HttpFiles.hostPort(filer));
         try (FilerClient client = FilerClient.connect(FilerClientOptions.of(address))) {
-            System.out.println("renames: making " + files + " files");
+            System.out.println("renames: creating " + files + " files");
             create(client, "/", "empty", EntryMode.DIRECTORY | EntryMode.SEARCHABLE | FILE_MODE);
             fill(client);
             for (int i = 0; i < WARM_UP; i++) rename(client, "empty", i);
@@ -78,7 +78,7 @@ final class FilerRenames {
             }
             for (Future<?> part : parts) part.get();
         } catch (ExecutionException failed) {
-            throw new IOException("the files to be renamed could not be made", failed.getCause());
+            throw new IOException("failed to create the files to rename", failed.getCause());
         }
     }
 

@@ -98,7 +98,7 @@ final class FilerSmallFiles {
             }
             for (Future<?> each : stored) each.get();
         } catch (ExecutionException failed) {
-            throw new IOException("the files to be read could not be stored", failed.getCause());
+            throw new IOException("failed to store the files to read", failed.getCause());
         }
     }
 
@@ -173,8 +173,7 @@ final class FilerSmallFiles {
 
     private void share(MarkdownTable table, Load kind, List<Double> shares, int least, int aim) {
         double percent = 100 * Medians.of(shares, share -> share);
-        row(table, kind, text("%.0f %% of that by id", percent), "at least " + least + " %, aim " + aim + " %"
-                + (percent < least ? " MISSED" : ""));
+        row(table, kind, text("%.0f %% of the by-id rate", percent), "at least " + least + " %, goal " + aim + " %" + (percent < least ? " MISSED" : ""));
     }
 
     private void row(MarkdownTable table, Load kind, String share, String asked) {

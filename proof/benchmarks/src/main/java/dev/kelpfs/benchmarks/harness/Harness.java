@@ -93,8 +93,6 @@ public final class Harness {
     }
 
     private String title(LoadGenerator load) {
-        return "Kelp " + KelpVersion.RELEASE + ", JDK " + Runtime.version() + ", " + Runtime.getRuntime().availableProcessors()
-                + " cores shared by server and load; " + load.describe() + ", " + options.connections()
-                + " keep-alive connections; medians of " + options.rounds() + " rounds of " + options.seconds() + " s";
+        return "Kelp " + KelpVersion.RELEASE + ", JDK " + Runtime.version() + ", " + Runtime.getRuntime().availableProcessors() + " cores shared by server and load generator; " + load.describe() + ", " + options.connections() + " keep-alive connections; medians of " + options.rounds() + " rounds of " + options.seconds() + " s";
     }
 }

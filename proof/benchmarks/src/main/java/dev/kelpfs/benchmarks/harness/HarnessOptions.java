@@ -25,10 +25,10 @@ record HarnessOptions(
     private static final Set<String> KNOWN = Set.of("weed", "rounds", "seconds", "connections", "load", "dir", "against");
 
     HarnessOptions {
-        if (rounds < 1 || rounds > 99) throw new IllegalArgumentException("-rounds is 1 to 99, got " + rounds);
-        if (seconds < 1 || seconds > 600) throw new IllegalArgumentException("-seconds is 1 to 600, got " + seconds);
+        if (rounds < 1 || rounds > 99) throw new IllegalArgumentException("-rounds must be between 1 and 99, got " + rounds);
+        if (seconds < 1 || seconds > 600) throw new IllegalArgumentException("-seconds must be between 1 and 600, got " + seconds);
         if (connections < 1 || connections > 5_000) {
-            throw new IllegalArgumentException("-connections is 1 to 5000, got " + connections);
+            throw new IllegalArgumentException("-connections must be between 1 and 5000, got " + connections);
         }
     }
 
@@ -38,12 +38,12 @@ record HarnessOptions(
         for (String argument : arguments) {
             String[] parts = argument.replaceFirst("^--?", "").split("=", 2);
             if (!argument.startsWith("-") || parts.length < 2 || !KNOWN.contains(parts[0])) {
-                throw new IllegalArgumentException("cannot read \"" + argument + "\"\n" + USAGE);
+                throw new IllegalArgumentException("invalid argument \"" + argument + "\"\n" + USAGE);
             }
             given.put(parts[0], parts[1]);
         }
         String load = given.getOrDefault("load", "wrk");
-        if (!Set.of("wrk", "own").contains(load)) throw new IllegalArgumentException("-load is wrk or own, got " + load);
+        if (!Set.of("wrk", "own").contains(load)) throw new IllegalArgumentException("-load must be wrk or own, got " + load);
         return new HarnessOptions(
                 Path.of(given.getOrDefault("weed", "./weed")).toAbsolutePath().normalize(),
                 number(given, "rounds", 5),
@@ -60,7 +60,7 @@ record HarnessOptions(
         try {
             return Integer.parseInt(text);
         } catch (NumberFormatException noNumber) {
-            throw new IllegalArgumentException("-" + name + " needs a number, got \"" + text + "\"", noNumber);
+            throw new IllegalArgumentException("-" + name + " must be a number, got \"" + text + "\"", noNumber);
         }
     }
 }

@@ -42,7 +42,7 @@ final class HttpFiles implements AutoCloseable {
         URI uri = URI.create("http://" + hostPort(master) + "/dir/assign?count=" + count + parameters);
         HttpResponse<String> answer = http.send(
                 HttpRequest.newBuilder(uri).timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofString());
-        if (answer.statusCode() != 200) throw new IOException(uri + " answered " + answer.statusCode() + " " + answer.body());
+        if (answer.statusCode() != 200) throw new IOException(uri + " returned " + answer.statusCode() + " " + answer.body());
         JsonNode json = JSON.readTree(answer.body());
         return new Range(
                 FileId.parse(json.get("fid").asString()), json.get("count").asInt(), json.get("url").asString());
@@ -68,7 +68,7 @@ final class HttpFiles implements AutoCloseable {
                 .build();
         HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
         if (answer.statusCode() != 201) {
-            throw new IOException("storing " + id + " at " + url + " answered " + answer.statusCode() + " " + answer.body());
+            throw new IOException("upload of " + id + " to " + url + " returned " + answer.statusCode() + " " + answer.body());
         }
     }
 
@@ -86,7 +86,7 @@ final class HttpFiles implements AutoCloseable {
             throws IOException, InterruptedException {
         URI uri = URI.create("http://" + hostPort(filer) + path);
         HttpResponse<String> answer = http.send(request.uri(uri).timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofString());
-        if (answer.statusCode() != expected) throw new IOException(uri + " answered " + answer.statusCode() + " " + answer.body());
+        if (answer.statusCode() != expected) throw new IOException(uri + " returned " + answer.statusCode() + " " + answer.body());
     }
 
     static String hostPort(InetSocketAddress address) {

@@ -78,7 +78,7 @@ public final class LargeHarness {
                     ManagedProcess copier = plain(directory, plainCopy, file, "copy")) {
                 for (ManagedProcess peer : List.of(sender, copier)) peer.awaitLine(Pattern.compile("^plain server ready on"), START_LIMIT);
                 InetSocketAddress at = new InetSocketAddress(HOST, master.http());
-                server.awaitUntil("a file id can be had", START_LIMIT, () -> {
+                server.awaitUntil("a file id can be assigned", START_LIMIT, () -> {
                     files.assign(at, 1);
                     return true;
                 });
@@ -126,15 +126,15 @@ public final class LargeHarness {
     }
 
     private String render() {
-        MarkdownTable table = new MarkdownTable("64 MiB", "median", "least", "most", "of the peer", "asked for", "");
+        MarkdownTable table = new MarkdownTable("64 MiB", "median", "min", "max", "vs. baseline", "target", "");
         double share = median(copying) / median(ours);
         double ofSendfile = median(sendfile) / median(ours);
         double times = median(upload) / median(copy);
-        rate(table, "GET, Netty that copies", copying, "", "", false);
-        rate(table, "GET, Netty's sendfile", sendfile, "", "", false);
+        rate(table, "GET, Netty with copying", copying, "", "", false);
+        rate(table, "GET, Netty with sendfile", sendfile, "", "", false);
         rate(table, "GET", ours, String.format(Locale.ROOT, "%.0f %%", 100 * share), "at least 90 %", share < MIN_OF_COPYING);
-        rate(table, "GET, beside sendfile", ours, String.format(Locale.ROOT, "%.0f %%", 100 * ofSendfile), "", false);
-        rate(table, "copy of the file and MD5", copy, "", "", false);
+        rate(table, "GET vs. sendfile", ours, String.format(Locale.ROOT, "%.0f %%", 100 * ofSendfile), "", false);
+        rate(table, "local copy plus MD5", copy, "", "", false);
         rate(table, "PUT", upload, String.format(Locale.ROOT, "%.2f times as long", times), "at most 1.5", times > MAX_OF_COPY);
         return table.render();
     }

@@ -66,7 +66,7 @@ final class LargePrefix {
             }));
             for (Future<?> part : parts) part.get();
         } catch (ExecutionException failed) {
-            throw new IOException("the names could not be written: " + failed.getCause(), failed.getCause());
+            throw new IOException("failed to write the entries: " + failed.getCause(), failed.getCause());
         }
     }
 

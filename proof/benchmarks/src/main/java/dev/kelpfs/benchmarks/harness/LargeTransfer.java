@@ -68,7 +68,7 @@ final class LargeTransfer implements AutoCloseable {
 
     private int read() throws IOException {
         int read = channel.read(window);
-        if (read < 0) throw new EOFException("the server hung up");
+        if (read < 0) throw new EOFException("the server closed the connection");
         return read;
     }
 
@@ -77,7 +77,7 @@ final class LargeTransfer implements AutoCloseable {
         window.clear();
         StringBuilder head = new StringBuilder();
         while (head.indexOf("\r\n\r\n") < 0) {
-            if (head.length() > HEAD_BYTES) throw new IOException("a head of more than " + HEAD_BYTES + " bytes");
+            if (head.length() > HEAD_BYTES) throw new IOException("response headers exceed " + HEAD_BYTES + " bytes");
             read();
             head.setLength(0);
             head.append(StandardCharsets.ISO_8859_1.decode(window.duplicate().flip().limit(Math.min(window.position(), HEAD_BYTES))));
@@ -89,7 +89,7 @@ final class LargeTransfer implements AutoCloseable {
         for (String line : head.substring(0, end).toLowerCase(Locale.ROOT).split("\r\n")) {
             if (line.startsWith("content-length:")) return Long.parseLong(line.substring("content-length:".length()).strip());
         }
-        throw new IOException("an answer without a length: " + head);
+        throw new IOException("response has no Content-Length: " + head);
     }
 
     @Override

@@ -42,7 +42,7 @@ public final class MachineSpeed {
         if (millis.isEmpty()) return "";
         long least = millis.stream().mapToLong(Long::longValue).min().getAsLong();
         long most = millis.stream().mapToLong(Long::longValue).max().getAsLong();
-        return String.format(Locale.ROOT, "Speed of this machine meanwhile: %d million steps took %.0f ms, at least %d, at most %d.%n",
+        return String.format(Locale.ROOT, "Machine speed during the run: %d million steps took %.0f ms (min %d, max %d).%n",
                 STEPS / 1_000_000, Medians.of(millis, Long::doubleValue), least, most);
     }
 }

@@ -84,7 +84,7 @@ public final class ManyFilesHarness {
             Path data = Files.createDirectory(directory.resolve("data"));
             ManyFiles files = new ManyFiles(data, wanted);
             store(files);
-            step("starting a server, files not in memory");
+            step("starting a server with a cold page cache");
             PageCache.drop(data, "");
             long start = ticker.nanos();
             try (ManyFilesServer server = new ManyFilesServer(
@@ -92,7 +92,7 @@ public final class ManyFilesHarness {
                 try {
                     return measure(server, start, files, directory, fewer, residentWithFewer);
                 } catch (IOException | RuntimeException failed) {
-                    System.out.println("the volume server wrote at last:\n" + server.logTail());
+                    System.out.println("last volume server log lines:\n" + server.logTail());
                     throw failed;
                 }
             }
@@ -127,8 +127,8 @@ public final class ManyFilesHarness {
         List<String> oneOfEach = new ArrayList<>();
         for (int i = 0; i < ManyFiles.VOLUMES; i++) oneOfEach.add(target(files, files.files() / ManyFiles.VOLUMES * i + 1));
         server.awaitReads(startNanos, oneOfEach);
-        row("start, nothing in the page cache", "%.1f s", seconds(ticker.since(startNanos)));
-        row("  processor time of this start", "%.1f s", seconds(server.processorTime()));
+        row("start, cold page cache", "%.1f s", seconds(ticker.since(startNanos)));
+        row("  CPU time of cold start", "%.1f s", seconds(server.processorTime()));
 
         Path targets = directory.resolve("targets");
         Set<String> chosen = new LinkedHashSet<>();
@@ -143,39 +143,39 @@ public final class ManyFilesHarness {
 
         long resident = server.residentBytes();
         row("resident memory", "%,.0f MB", resident / 1e6);
-        if (fewer > 0) row("  for each file more", "%.1f bytes", (double) (resident - residentWithFewer) / (files.files() - fewer));
+        if (fewer > 0) row("  per additional file", "%.1f bytes", (double) (resident - residentWithFewer) / (files.files() - fewer));
 
-        step("reading as fast as it goes");
+        step("reading at full speed");
         for (int i = 0; i < WARMING_TURNS; i++) load.run(reads, CONNECTIONS, LOAD);
         PageCache.drop(files.directory(), ".dat");
-        rate("reads from the disk", load.run(
+        rate("reads from disk", load.run(
                 new Workload(server.address(), "GET", targets, Workload.Order.SEQUENTIAL, List.of(), new byte[0]), CONNECTIONS, LOAD));
         load.run(reads, CONNECTIONS, LOAD);
         Duration before = server.processorTime();
         LoadResult warm = load.run(reads, CONNECTIONS, LOAD);
         rate("reads from the page cache", warm);
-        row("  processor time of each", "%.0f µs", seconds(server.processorTime().minus(before)) * 1e6 / warm.requests());
+        row("  CPU time per read", "%.0f µs", seconds(server.processorTime().minus(before)) * 1e6 / warm.requests());
         step("reading at a steady rate");
-        steady("longest wait of a read", reads, () -> ticker.sleep(STEADY));
+        steady("max read latency", reads, () -> ticker.sleep(STEADY));
 
-        step("a vacuum of a volume of which a third is deleted, while others read");
+        step("vacuuming a volume with one third deleted, under read load");
         ManyFilesServer.VacuumTimes[] vacuum = new ManyFilesServer.VacuumTimes[1];
         before = server.processorTime();
-        steady("longest wait during a vacuum", reads, () -> vacuum[0] = server.vacuum(1));
-        row("processor time of the vacuum and the reads", "%.1f s", seconds(server.processorTime().minus(before)));
+        steady("max read latency during vacuum", reads, () -> vacuum[0] = server.vacuum(1));
+        row("CPU time of vacuum and reads", "%.1f s", seconds(server.processorTime().minus(before)));
         row("vacuum", "%.1f s", seconds(vacuum[0].compaction()));
-        row("  its commit", "%.2f s", seconds(vacuum[0].commit()));
+        row("  vacuum commit", "%.2f s", seconds(vacuum[0].commit()));
         compare(server, files, random);
 
-        step("killing the server, and starting it again");
+        step("killing and restarting the server");
         server.kill();
         row("start after kill -9", "%.1f s", seconds(server.start(oneOfEach)));
-        row("  processor time of the start after kill -9", "%.1f s", seconds(server.processorTime()));
+        row("  CPU time of start after kill -9", "%.1f s", seconds(server.processorTime()));
         compare(server, files, random);
-        step("stopping the server, and starting it again");
+        step("stopping and restarting the server");
         row("stop", "%.1f s", seconds(server.stop()));
-        row("start after a stop", "%.1f s", seconds(server.start(oneOfEach)));
-        row("longest stop of all threads by the JVM", "%.1f ms", server.longestStop().toNanos() / 1e6);
+        row("start after clean shutdown", "%.1f s", seconds(server.start(oneOfEach)));
+        row("longest JVM safepoint pause", "%.1f ms", server.longestStop().toNanos() / 1e6);
         return resident;
     }
 
@@ -190,8 +190,8 @@ public final class ManyFilesHarness {
         SteadyReads.Result result = client.stop();
         if (result.failures() > 0) throw new IOException(result.failures() + " of " + result.reads() + " reads failed");
         rows.computeIfAbsent(name, _ -> new ArrayList<>())
-                .add(text("%.1f ms (99 %%: %.2f)", result.longestNanos() / 1e6, result.p99Nanos() / 1e6));
-        System.out.printf(Locale.ROOT, "  %s: %.1f ms; the client itself was late by %.1f ms at most%n", name,
+                .add(text("%.1f ms (p99: %.2f)", result.longestNanos() / 1e6, result.p99Nanos() / 1e6));
+        System.out.printf(Locale.ROOT, "  %s: %.1f ms; max client-side scheduling delay %.1f ms%n", name,
                 result.longestNanos() / 1e6, result.ownNanos() / 1e6);
     }
 
@@ -206,7 +206,7 @@ public final class ManyFilesHarness {
             long number = random.nextLong(files.files());
             if (files.isDeleted(number)) continue;
             if (!Arrays.equals(server.read(target(files, number)), files.content(number))) {
-                throw new IOException("file " + number + " has come back with another content");
+                throw new IOException("content mismatch in file " + number);
             }
         }
     }

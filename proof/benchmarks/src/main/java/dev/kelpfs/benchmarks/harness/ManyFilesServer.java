@@ -88,8 +88,8 @@ final class ManyFilesServer implements AutoCloseable {
     void awaitReads(long start, List<String> targets) throws IOException, InterruptedException {
         for (String target : targets) {
             while (!canRead(target)) {
-                if (!volume.isAlive()) throw new IOException("the volume server has ended, see " + volume.plan().log());
-                if (ticker.since(start).compareTo(limit) > 0) throw new IOException(target + " cannot be read after " + limit);
+                if (!volume.isAlive()) throw new IOException("the volume server has exited; see " + volume.plan().log());
+                if (ticker.since(start).compareTo(limit) > 0) throw new IOException(target + " is still unreadable after " + limit);
                 ticker.sleep(PROBE_PAUSE);
             }
         }

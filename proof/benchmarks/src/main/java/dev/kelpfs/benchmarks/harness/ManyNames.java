@@ -52,7 +52,7 @@ final class ManyNames {
 
     /** Runs the measurement in a new process with the flags of a server. */
     static void measure(Path directory, int count, MarkdownTable table) throws IOException, InterruptedException {
-        System.out.println("names: writing " + count);
+        System.out.println("entries: writing " + count);
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow", "-XX:+UseParallelGC",
@@ -60,20 +60,20 @@ final class ManyNames {
                 "-cp", System.getProperty("java.class.path"), ManyNames.class.getName(), directory.toString(), Integer.toString(count)));
         Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
         String answer = new String(process.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).strip();
-        if (process.waitFor() != 0) throw new IOException("the process with " + count + " names failed");
+        if (process.waitFor() != 0) throw new IOException("the benchmark process for " + count + " entries failed");
         String[] figures = answer.substring(answer.lastIndexOf('\n') + 1).split(" ");
         report(table, count, Double.parseDouble(figures[0]), Double.parseDouble(figures[1]), Double.parseDouble(figures[2]),
                 Double.parseDouble(figures[3]));
     }
 
     private static void report(MarkdownTable table, int count, double perSecond, double firstMicros, double lastMicros, double megabytes) {
-        table.row(String.format(Locale.ROOT, "%,d names in one directory, with events", count), text("%,.0f/s", perSecond), "",
+        table.row(String.format(Locale.ROOT, "%,d entries in one directory, with events", count), text("%,.0f/s", perSecond), "",
                 text("at least %,.0f/s", LEAST_PER_SECOND) + (perSecond < LEAST_PER_SECOND ? " MISSED" : ""), "");
         table.row("  first page of 1,000", text("%.2f ms", firstMicros / 1e3), "", "", "");
         double times = lastMicros / firstMicros;
         table.row("  last page of 1,000", text("%.2f ms", lastMicros / 1e3), text("%.2f times as long", times),
                 "at most 1.5" + (times > MOST_TIMES ? " MISSED" : ""), "");
-        table.row("  growth of the process", text("%.0f MB", megabytes), "",
+        table.row("  process memory growth", text("%.0f MB", megabytes), "",
                 "at most 250 MB" + (megabytes > MOST_MEGABYTES ? " MISSED" : ""), "");
     }
 
@@ -160,7 +160,7 @@ final class ManyNames {
         long start = ticker.nanos();
         names.list(DIRECTORY, range, entry -> ++seen[0] < PAGE);
         double micros = ticker.since(start).toNanos() / 1e3;
-        if (seen[0] != PAGE) throw new IOException("a page has " + seen[0] + " names, expected " + PAGE);
+        if (seen[0] != PAGE) throw new IOException("page has " + seen[0] + " entries, expected " + PAGE);
         return micros;
     }
 

@@ -14,7 +14,7 @@ public final class MarkdownTable {
 
     /** Adds a row; a cell for each column. */
     public void row(String... cells) {
-        if (cells.length != rows.getFirst().size()) throw new IllegalArgumentException("a cell for every column is needed");
+        if (cells.length != rows.getFirst().size()) throw new IllegalArgumentException("expected one cell per column");
         rows.add(List.of(cells));
     }
 

@@ -53,7 +53,7 @@ final class MeasuredMount implements AutoCloseable {
     void stop() throws InterruptedException {
         guard.release(process);
         int code = process.stop(LIMIT);
-        if (code != 0) throw new IllegalStateException("the mount ended with " + code);
+        if (code != 0) throw new IllegalStateException("the mount exited with code " + code);
     }
 
     /** Another process takes the place of one that has died by itself, and would wait for the filer. */

@@ -74,7 +74,7 @@ final class MeasuredServers implements AutoCloseable {
             try {
                 open.pop().close();
             } catch (Exception failed) {
-                throw new IllegalStateException("a process or port could not be given back", failed);
+                throw new IllegalStateException("failed to release a process or port", failed);
             }
         }
     }
@@ -96,7 +96,7 @@ final class MeasuredServers implements AutoCloseable {
         InetSocketAddress address = reserve();
         ManagedProcess process = run(weed("master").withArguments(
                 "master", "-ip=" + HOST, "-port=" + address.getPort(), "-mdir=" + directory.resolve("mdir")));
-        process.awaitUntil("the master listens", START_LIMIT, () -> canConnect(address));
+        process.awaitUntil("the master is listening", START_LIMIT, () -> canConnect(address));
         return new Process(process, address);
     }
 
@@ -105,7 +105,7 @@ final class MeasuredServers implements AutoCloseable {
         ManagedProcess process = run(weed("volume").withArguments(
                 "volume", "-ip=" + HOST, "-port=" + address.getPort(), "-dir=" + directory.resolve("data"), "-max=30",
                 "-mserver=" + HttpFiles.hostPort(master.address())));
-        process.awaitUntil("a file id can be had", START_LIMIT, () -> {
+        process.awaitUntil("a file id can be assigned", START_LIMIT, () -> {
             http.assign(master.address(), 1);
             return true;
         });

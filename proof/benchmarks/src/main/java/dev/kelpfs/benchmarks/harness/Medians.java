@@ -9,7 +9,7 @@ public final class Medians {
 
     /** The median of one value of all measurements; there must be at least one. */
     public static <T> double of(List<T> measured, ToDoubleFunction<T> figure) {
-        if (measured.isEmpty()) throw new IllegalArgumentException("no figures, no median");
+        if (measured.isEmpty()) throw new IllegalArgumentException("cannot compute the median of an empty list");
         double[] sorted = measured.stream().mapToDouble(figure).sorted().toArray();
         int middle = sorted.length / 2;
         return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;

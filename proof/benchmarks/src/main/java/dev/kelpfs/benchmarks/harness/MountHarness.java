@@ -44,7 +44,7 @@ public final class MountHarness {
             return;
         }
         if (!Files.isWritable(Path.of("/dev/fuse"))) {
-            System.out.println("skipped: this machine has no /dev/fuse, or its user may not use it");
+            System.out.println("skipped: /dev/fuse is missing or not accessible to this user");
             return;
         }
         try (TestDirectory directory = TestDirectory.create("bench-mount"); StandstillGuard guard = new StandstillGuard()) {
@@ -67,8 +67,7 @@ public final class MountHarness {
                 guard.release(server.process());
             }
         }
-        return "Kelp " + KelpVersion.RELEASE + ", JDK " + Runtime.version() + ", " + Runtime.getRuntime().availableProcessors()
-                + " cores shared by servers, mounts and programs, " + rounds + " rounds\n\n" + times.render();
+        return "Kelp " + KelpVersion.RELEASE + ", JDK " + Runtime.version() + ", " + Runtime.getRuntime().availableProcessors() + " cores shared by servers, mounts and applications, " + rounds + " rounds\n\n" + times.render();
     }
 
     private void measure(HttpFiles http, OneProcess server, InetSocketAddress webdav, int sftpPort)
@@ -124,6 +123,6 @@ public final class MountHarness {
             unpacked.add(times.run(directory.path(), "mkdir " + tree + " && tar xf small.tar -C " + tree));
         }
         times.usual("20,000 files of 1 KiB by PUT over one connection", puts);
-        times.compared("unpacked by tar on the mount", unpacked, puts, SMALL_AT_MOST);
+        times.compared("extracted by tar on the mount", unpacked, puts, SMALL_AT_MOST);
     }
 }

@@ -64,7 +64,7 @@ final class MountedBucketReads {
         String line = "echo '" + commands + "' | '" + weed + "' shell -master=" + HttpFiles.hostPort(near.master());
         try (ManagedProcess shell = ManagedProcess.start(ProcessPlan.of("shell", directory.path(), List.of("sh", "-c", line)))) {
             int code = shell.awaitExit(SHELL_LIMIT);
-            if (code != 0) throw new IOException("weed shell ended with " + code + " after " + commands);
+            if (code != 0) throw new IOException("weed shell exited with code " + code + " after " + commands);
         }
     }
 }

@@ -27,7 +27,7 @@ final class MountedNames {
 
     /** @param made called for each thousand */
     static void make(InetSocketAddress filer, int names, Runnable made) throws IOException, InterruptedException {
-        System.out.println("names: making " + names);
+        System.out.println("entries: creating " + names);
         ServerAddress address = ServerAddress.parse(HttpFiles.hostPort(filer));
         try (FilerClient client = FilerClient.connect(FilerClientOptions.of(address));
                 ExecutorService threads = Executors.newFixedThreadPool(CONNECTIONS)) {
@@ -46,15 +46,15 @@ final class MountedNames {
             }
             for (Future<?> part : parts) part.get();
         } catch (ExecutionException failed) {
-            throw new IOException("the names could not be made", failed.getCause());
+            throw new IOException("failed to create the entries", failed.getCause());
         }
     }
 
     /** @param mount has seen nothing yet */
     static void measure(MeasuredMount mount, int names, ComparedTimes times) throws IOException, InterruptedException {
         long before = mount.process().status().residentBytes();
-        System.out.printf("names: seen after %.0f s%n", times.run(mount.path(), "test $(du -a names | wc -l) -gt " + names));
-        String seen = String.format(Locale.ROOT, "memory of a mount that has seen %,d names; at first ", names);
+        System.out.printf("entries: scanned in %.0f s%n", times.run(mount.path(), "test $(du -a names | wc -l) -gt " + names));
+        String seen = String.format(Locale.ROOT, "mount memory after scanning %,d entries; initially ", names);
         times.megabytes(seen + before / 1_000_000 + " MB",
                 mount.process().status().residentBytes(), MOST_MEGABYTES);
     }

@@ -33,7 +33,7 @@ final class MountedTree {
     }
 
     void measure(HttpFiles http, InetSocketAddress filer, int rounds) throws IOException, InterruptedException {
-        System.out.println("tree: making " + FILES + " files");
+        System.out.println("tree: creating " + FILES + " files");
         byte[] content = new byte[FILE_BYTES];
         new SplittableRandom(3).nextBytes(content);
         store(http, filer, content);
@@ -54,9 +54,9 @@ final class MountedTree {
             for (int i = 0; i < lines.size(); i++) seconds.get(i).add(times.run(directory, lines.get(i)));
         }
         times.usual("git status of 50,000 files on the local disk", seconds.get(0));
-        times.compared("on the mount, once seen", seconds.get(1), seconds.get(0), AT_MOST);
+        times.compared("on the mount, warm cache", seconds.get(1), seconds.get(0), AT_MOST);
         times.usual("du of 50,000 files on the local disk", seconds.get(2));
-        times.compared("on the mount, once seen", seconds.get(3), seconds.get(2), AT_MOST);
+        times.compared("on the mount, warm cache", seconds.get(3), seconds.get(2), AT_MOST);
     }
 
     private static String name(int number) {
@@ -75,7 +75,7 @@ final class MountedTree {
             }
             for (Future<?> part : parts) part.get();
         } catch (ExecutionException failed) {
-            throw new IOException("the files could not be made", failed.getCause());
+            throw new IOException("failed to create the files", failed.getCause());
         }
     }
 }

@@ -32,7 +32,7 @@ final class Nginx implements AutoCloseable {
         process = ManagedProcess.start(ProcessPlan.of("nginx", directory.path(), List.of(
                 program.toString(), "-p", directory.path().toString(), "-e", scratch.resolve("error.log").toString(), "-c",
                 settings.toString())));
-        process.awaitUntil("nginx listens", START_LIMIT, this::canConnect);
+        process.awaitUntil("nginx is listening", START_LIMIT, this::canConnect);
     }
 
     /** nginx, if it is installed. */

@@ -116,7 +116,7 @@ public final class NginxHarness {
     }
 
     private String render() {
-        MarkdownTable table = new MarkdownTable("1 KiB", "median", "of nginx", "p50 ms", "p99 ms", "");
+        MarkdownTable table = new MarkdownTable("1 KiB", "median", "vs. nginx", "p50 ms", "p99 ms", "");
         samples.forEach((name, all) -> {
             double perSecond = Medians.of(all, Sample::perSecond);
             List<Sample> peer = samples.get(name + ", nginx");

@@ -34,14 +34,14 @@ final class OneProcess implements AutoCloseable {
         boolean complete = false;
         try {
             for (InetSocketAddress server : List.of(started.master(), started.volume(), started.filer())) {
-                started.process.awaitUntil(server + " listens", START_LIMIT, () -> {
+                started.process.awaitUntil(server + " is listening", START_LIMIT, () -> {
                     try (Socket connection = new Socket()) {
                         connection.connect(server);
                         return true;
                     }
                 });
             }
-            started.process.awaitUntil("a file can be stored by its path", START_LIMIT, () -> {
+            started.process.awaitUntil("a file can be stored by path", START_LIMIT, () -> {
                 http.put(started.filer(), "/first", new byte[1]);
                 return true;
             });

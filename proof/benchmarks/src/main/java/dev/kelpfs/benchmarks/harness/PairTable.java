@@ -51,7 +51,7 @@ final class PairTable {
     }
 
     String render(HarnessOptions options) {
-        MarkdownTable table = new MarkdownTable("", "here", "there", "here / there", "CPU µs here", "CPU µs there", "here / there", "");
+        MarkdownTable table = new MarkdownTable("", "candidate", "baseline", "ratio", "CPU µs candidate", "CPU µs baseline", "ratio", "");
         pairs.forEach((title, all) -> {
             long failed = all.stream().mapToLong(Pair::failures).sum();
             table.row(

@@ -32,7 +32,7 @@ public final class PairsHarness {
         try {
             options = HarnessOptions.parse(given.toArray(String[]::new));
             if (options.against().isEmpty()) {
-                throw new IllegalArgumentException("-against=<launcher of the other checkout> is missing, as in -against=../before/weed");
+                throw new IllegalArgumentException("missing -against=<launcher of the other checkout>, for example -against=../before/weed");
             }
         } catch (IllegalArgumentException wrongUse) {
             System.err.println(wrongUse.getMessage());

@@ -47,7 +47,7 @@ final class PresignedUrls {
             signer = keyed(key);
             hash = MessageDigest.getInstance("SHA-256");
         } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("every Java platform has SHA-256", missing);
+            throw new IllegalStateException("SHA-256 is required on every Java platform", missing);
         }
     }
 

@@ -10,7 +10,7 @@ import java.util.Locale;
 public final class RepairHarness {
     private static final double COPY_AT_LEAST = 0.7;
 
-    private final MarkdownTable table = new MarkdownTable("", "median", "lowest", "highest", "wanted", "");
+    private final MarkdownTable table = new MarkdownTable("", "median", "min", "max", "target", "");
 
     private RepairHarness() {}
 
@@ -28,12 +28,12 @@ public final class RepairHarness {
     }
 
     private String measure(RoundsOptions options, Ticker ticker) throws IOException, InterruptedException {
-        System.out.println("copying a volume of 1 GiB");
+        System.out.println("copying a 1 GiB volume");
         List<VolumeCopies.Times> copies = VolumeCopies.measure(options.weed(), options.rounds(), ticker);
         row("1 GiB as a gRPC stream, not stored", "%.2f s", copies.stream().map(VolumeCopies.Times::stream).toList(), "", false);
-        row("a volume of 1 GiB copied and verified", "%.2f s", copies.stream().map(VolumeCopies.Times::copy).toList(), "", false);
+        row("1 GiB volume, copied and verified", "%.2f s", copies.stream().map(VolumeCopies.Times::copy).toList(), "", false);
         List<Double> shares = copies.stream().map(times -> times.stream() / times.copy()).toList();
-        row("  speed, as a share of the stream", "%.2f", shares, ">= " + COPY_AT_LEAST, median(shares) < COPY_AT_LEAST);
+        row("  speed relative to the stream", "%.2f", shares, ">= " + COPY_AT_LEAST, median(shares) < COPY_AT_LEAST);
 
         return "Kelp " + KelpVersion.RELEASE + ", JDK " + Runtime.version() + ", " + options.rounds() + " rounds\n\n" + table.render();
     }

@@ -27,14 +27,14 @@ record Report(String title, Map<LoadKind, List<Sample>> samples, List<Duration> 
     }
 
     String render() {
-        MarkdownTable table = new MarkdownTable("", "median", "of ceiling", "at least", "aim", "CPU µs/request", "p50 ms", "p99 ms", "");
+        MarkdownTable table = new MarkdownTable("", "median", "vs. ceiling", "required", "goal", "CPU µs/request", "p50 ms", "p99 ms", "");
         double ceiling = Medians.of(requireNonNull(samples.get(LoadKind.CEILING)), Sample::perSecond);
         for (LoadKind kind : LoadKind.values()) rate(table, kind, ceiling);
-        time(table, "start: empty directory to first stored file", Medians.of(starts, Duration::toMillis) / 1000, 1.2, 0.8);
+        time(table, "startup: empty directory to first stored file", Medians.of(starts, Duration::toMillis) / 1000, 1.2, 0.8);
         memory(table, "memory: volume server, idle", memory.volumeIdle(), 160);
-        memory(table, "memory: volume server, peak under these loads", memory.volumePeak(), 280);
+        memory(table, "memory: volume server, peak under load", memory.volumePeak(), 280);
         memory(table, "memory: master, idle", memory.masterIdle(), 200);
-        memory(table, "memory: master, peak under these loads", memory.masterPeak(), 300);
+        memory(table, "memory: master, peak under load", memory.masterPeak(), 300);
         memory(table, "memory: weed version", memory.versionPeak(), 80);
         return title + "\n\n" + table.render();
     }

@@ -17,7 +17,7 @@ public record RoundsOptions(Path weed, int rounds) {
         for (String argument : arguments) {
             if (argument.matches("-rounds=[1-9][0-9]?")) rounds = Integer.parseInt(argument.substring("-rounds=".length()));
             else if (argument.startsWith("-weed=")) weed = Path.of(argument.substring("-weed=".length()));
-            else throw new IllegalArgumentException("cannot read \"" + argument + "\"\nusage: bench " + name + " [-rounds=1 to 99]");
+            else throw new IllegalArgumentException("invalid argument \"" + argument + "\"\nusage: bench " + name + " [-rounds=1 to 99]");
         }
         return new RoundsOptions(weed.toAbsolutePath().normalize(), rounds);
     }

@@ -100,15 +100,15 @@ final class S3Figures {
     }
 
     private String large() {
-        MarkdownTable table = new MarkdownTable("", "median", "asked for", "");
+        MarkdownTable table = new MarkdownTable("", "median", "target", "");
         rates.forEach((kind, all) -> table.row(kind.title, text("%,.0f MiB/s", rate(kind)), "", ""));
         // A file by id needs both requests, so their times add up.
         double storedById = 1 / (1 / perSecond(Load.ASSIGN) + 1 / perSecond(Load.POST_BY_ID));
-        share(table, "GET of 4 KiB, of GET by file id", perSecond(Load.GET) / perSecond(Load.GET_BY_ID), MIN_GET_SHARE);
-        share(table, "PUT of 4 KiB, of one assign and one POST", perSecond(Load.PUT) / storedById, MIN_PUT_SHARE);
+        share(table, "4 KiB GET vs. GET by file id", perSecond(Load.GET) / perSecond(Load.GET_BY_ID), MIN_GET_SHARE);
+        share(table, "4 KiB PUT vs. one assign and one POST", perSecond(Load.PUT) / storedById, MIN_PUT_SHARE);
         if (samples.containsKey(Load.PUT_MINIO)) {
-            times(table, "GET of 4 KiB, times MinIO", perSecond(Load.GET) / perSecond(Load.GET_MINIO));
-            times(table, "PUT of 4 KiB, times MinIO", perSecond(Load.PUT) / perSecond(Load.PUT_MINIO));
+            times(table, "4 KiB GET, speedup over MinIO", perSecond(Load.GET) / perSecond(Load.GET_MINIO));
+            times(table, "4 KiB PUT, speedup over MinIO", perSecond(Load.PUT) / perSecond(Load.PUT_MINIO));
         }
         share(table, large("PUT"), rate(Transfer.PUT) / rate(Transfer.PUT_BY_ID), MIN_LARGE_SHARE);
         share(table, large("GET"), rate(Transfer.GET) / rate(Transfer.GET_BY_ID), MIN_LARGE_SHARE);
@@ -116,13 +116,13 @@ final class S3Figures {
         table.row(text("%,.0f objects listed", scale.listedKeys()), text("%.2f s", seconds), "at most 2 s",
                 verdict(seconds <= MAX_LISTING_SECONDS));
         double megabytes = idleBytes / 1e6;
-        table.row(text("memory of %,.0f idle clients", idleClients), text("%.0f MB", megabytes), "at most 50 MB",
+        table.row(text("memory for %,.0f idle clients", idleClients), text("%.0f MB", megabytes), "at most 50 MB",
                 verdict(megabytes <= MAX_IDLE_MEGABYTES));
         return table.render();
     }
 
     private String large(String method) {
-        return method + " of " + (scale.pieces() * 64) + " MiB, of " + method + " by file id";
+        return method + " of " + (scale.pieces() * 64) + " MiB vs. " + method + " by file id";
     }
 
     private double perSecond(Load kind) {

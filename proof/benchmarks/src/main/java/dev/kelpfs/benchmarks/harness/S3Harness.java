@@ -90,7 +90,7 @@ public final class S3Harness {
         Path assign = Files.writeString(directory.resolve("assign"), "/dir/assign\n");
         Path storedKeys = storeObjects(kelp, directory.resolve("stored-keys"));
         Optional<Path> program = options.against().or(S3Servers::findMinio);
-        if (program.isEmpty()) System.out.println("MinIO is left out: no program minio (-against=<its path>)");
+        if (program.isEmpty()) System.out.println("skipping MinIO: minio executable not found; specify it with -against=<path>");
         S3Requests minio = program.isEmpty() ? null : requests(servers.startMinio(program.get()));
         Path storedAtMinio = minio == null ? null : storeObjects(minio, directory.resolve("stored-minio"));
         Path fresh = directory.resolve("fresh");

@@ -91,7 +91,7 @@ final class S3Requests implements AutoCloseable {
             for (Future<?> part : parts) part.get();
         } catch (ExecutionException failed) {
             Throwable cause = requireNonNull(failed.getCause());
-            throw new IOException("the objects could not be stored: " + cause.getMessage(), cause);
+            throw new IOException("failed to store the objects: " + cause.getMessage(), cause);
         }
     }
 
@@ -116,7 +116,7 @@ final class S3Requests implements AutoCloseable {
                 .build();
         HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
         if (answer.statusCode() == 200) return answer.body();
-        throw new IOException(method + " " + request.uri().getPath() + " answered " + answer.statusCode() + " " + answer.body());
+        throw new IOException(method + " " + request.uri().getPath() + " returned " + answer.statusCode() + " " + answer.body());
     }
 
     @Override

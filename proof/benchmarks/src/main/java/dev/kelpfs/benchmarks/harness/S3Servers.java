@@ -48,7 +48,7 @@ final class S3Servers implements AutoCloseable {
                 .withArguments(flags)
                 .withEnvironment("AWS_ACCESS_KEY_ID", ACCESS_KEY)
                 .withEnvironment("AWS_SECRET_ACCESS_KEY", SECRET_KEY));
-        kelp.awaitUntil("a file id can be had", START_LIMIT, () -> {
+        kelp.awaitUntil("a file id can be assigned", START_LIMIT, () -> {
             http.assign(master, 1);
             return canConnect(gateway);
         });
@@ -72,7 +72,7 @@ final class S3Servers implements AutoCloseable {
                 .withEnvironment("MINIO_ROOT_PASSWORD", SECRET_KEY)
                 .withEnvironment("MINIO_UPDATE", "off")
                 .withEnvironment("MINIO_BROWSER", "off"));
-        minio.awaitUntil("MinIO listens", START_LIMIT, () -> canConnect(address));
+        minio.awaitUntil("MinIO is listening", START_LIMIT, () -> canConnect(address));
         return address;
     }
 
@@ -106,7 +106,7 @@ final class S3Servers implements AutoCloseable {
                 failures.add(failed);
             }
         }
-        if (!failures.isEmpty()) throw new IllegalStateException("a process or port could not be given back", failures.getFirst());
+        if (!failures.isEmpty()) throw new IllegalStateException("failed to release a process or port", failures.getFirst());
     }
 
     private InetSocketAddress reserve() {

@@ -38,7 +38,7 @@ public final class SlowHarness {
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Path weed;
     private final MarkdownTable table =
-            new MarkdownTable(CLIENTS + " clients", "heap MiB", "buffers MiB", "resident MiB", "read, most ms", "cut off");
+            new MarkdownTable(CLIENTS + " clients", "heap MiB", "buffers MiB", "resident MiB", "max read ms", "disconnected");
 
     private SlowHarness(Path weed) {
         this.weed = weed;
@@ -64,7 +64,7 @@ public final class SlowHarness {
                         "-ip=" + HOST, "-dir=" + directory.resolve("data"), "-master.port=" + master.http(),
                         "-volume.port=" + volume.http(), "-metricsPort=" + metrics.http())))) {
             InetSocketAddress at = new InetSocketAddress(HOST, master.http());
-            server.awaitUntil("a file id can be had", START_LIMIT, () -> {
+            server.awaitUntil("a file id can be assigned", START_LIMIT, () -> {
                 files.assign(at, 1);
                 return true;
             });
@@ -114,7 +114,7 @@ public final class SlowHarness {
 
     private static double value(String figures, String name) {
         Matcher found = Pattern.compile("^" + Pattern.quote(name) + "(\\S+)$", Pattern.MULTILINE).matcher(figures);
-        if (!found.find()) throw new IllegalStateException("the server shows no " + name);
+        if (!found.find()) throw new IllegalStateException("the server does not export the metric " + name);
         return Double.parseDouble(found.group(1));
     }
 

@@ -22,7 +22,7 @@ final class StandstillGuard implements AutoCloseable {
     /** What ends them, and frees who waits for them. */
     private final Map<ManagedProcess, Runnable> servers = new ConcurrentHashMap<>();
     private final PeriodicTask task =
-            new PeriodicTask("looking for dead servers", Thread.ofPlatform().daemon().factory(), ticker, PERIOD, this::check);
+            new PeriodicTask("checking for dead servers", Thread.ofPlatform().daemon().factory(), ticker, PERIOD, this::check);
     private volatile long lastNanos = ticker.nanos();
     private volatile boolean hasFailed;
 
@@ -48,14 +48,14 @@ final class StandstillGuard implements AutoCloseable {
 
     private void check() throws InterruptedException {
         for (ManagedProcess server : servers.keySet()) {
-            if (!server.isAlive()) end(server.plan().name() + " has ended in the middle of it\n" + server.log().tail());
+            if (!server.isAlive()) end(server.plan().name() + " exited during the benchmark\n" + server.log().tail());
         }
-        if (ticker.since(lastNanos).compareTo(LONGEST_STEP) > 0) end("nothing was finished for " + LONGEST_STEP.toMinutes() + " minutes");
+        if (ticker.since(lastNanos).compareTo(LONGEST_STEP) > 0) end("no progress for " + LONGEST_STEP.toMinutes() + " minutes");
     }
 
     private void end(String reason) throws InterruptedException {
         hasFailed = true;
-        System.err.println("the measurement has failed: " + reason);
+        System.err.println("benchmark failed: " + reason);
         List.copyOf(servers.values()).forEach(Runnable::run);
         // What it was waiting for fails now, so it cleans up and ends by itself.
         measuring.join(CLEANING);
@@ -66,6 +66,6 @@ final class StandstillGuard implements AutoCloseable {
     @Override
     public void close() {
         task.stop();
-        if (hasFailed) throw new IllegalStateException("the measurement has failed");
+        if (hasFailed) throw new IllegalStateException("benchmark failed");
     }
 }

@@ -17,7 +17,7 @@ public final class SyncHarness {
     private static final double LAG_AT_MOST = 2;
     private static final double REMOTE_AT_LEAST = 0.8;
 
-    private final MarkdownTable table = new MarkdownTable("", "median", "lowest", "highest", "wanted", "");
+    private final MarkdownTable table = new MarkdownTable("", "median", "min", "max", "target", "");
 
     private SyncHarness() {}
 
@@ -60,12 +60,12 @@ public final class SyncHarness {
             bursts.add(burst);
             lags.add(lag);
         }
-        row("20,000 files of 1 KiB taken by one cluster", "%,.0f/s", bursts.stream().map(SyncedFiles.Burst::takenPerSecond).toList(), "",
+        row("20,000 files of 1 KiB written to the source", "%,.0f/s", bursts.stream().map(SyncedFiles.Burst::takenPerSecond).toList(), "",
                 value -> true);
-        row("  arriving at the other", "%,.0f/s", bursts.stream().map(SyncedFiles.Burst::arrivedPerSecond).toList(), "", value -> true);
-        row("  as a share", "%.2f", bursts.stream().map(burst -> burst.arrivedPerSecond() / burst.takenPerSecond()).toList(),
+        row("  replicated to the target", "%,.0f/s", bursts.stream().map(SyncedFiles.Burst::arrivedPerSecond).toList(), "", value -> true);
+        row("  ratio", "%.2f", bursts.stream().map(burst -> burst.arrivedPerSecond() / burst.takenPerSecond()).toList(),
                 ">= " + ARRIVAL_AT_LEAST, value -> value >= ARRIVAL_AT_LEAST);
-        row("longest lag at a tenth of that rate", "%.2f s", lags, "<= " + LAG_AT_MOST + " s", value -> value <= LAG_AT_MOST);
+        row("max lag at a tenth of that rate", "%.2f s", lags, "<= " + LAG_AT_MOST + " s", value -> value <= LAG_AT_MOST);
     }
 
     private void remoteReads(RoundsOptions options, MountedBucketReads reads) throws IOException, InterruptedException {
@@ -76,9 +76,9 @@ public final class SyncHarness {
             if (round > 0) times.add(measured);
         }
         row("100 MiB downloaded from a bucket", "%.2f s", times.stream().map(MountedBucketReads.Times::plain).toList(), "", value -> true);
-        row("first read where the bucket is mounted", "%.2f s", times.stream().map(MountedBucketReads.Times::mounted).toList(), "",
+        row("first read through the remote mount", "%.2f s", times.stream().map(MountedBucketReads.Times::mounted).toList(), "",
                 value -> true);
-        row("  speed, as a share", "%.2f", times.stream().map(each -> each.plain() / each.mounted()).toList(), ">= " + REMOTE_AT_LEAST,
+        row("  relative speed", "%.2f", times.stream().map(each -> each.plain() / each.mounted()).toList(), ">= " + REMOTE_AT_LEAST,
                 value -> value >= REMOTE_AT_LEAST);
     }
 

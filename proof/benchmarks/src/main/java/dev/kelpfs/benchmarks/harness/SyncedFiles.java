@@ -92,7 +92,7 @@ final class SyncedFiles {
             }
             for (Future<?> part : parts) part.get();
         } catch (ExecutionException failed) {
-            throw new IOException("a file could not be stored", failed.getCause());
+            throw new IOException("failed to store a file", failed.getCause());
         }
         return taken;
     }
@@ -122,7 +122,7 @@ final class SyncedFiles {
         }
 
         void await(int files) throws InterruptedException {
-            sync.awaitUntil(files + " files are at the other cluster", LIMIT, () -> nanos.size() >= files);
+            sync.awaitUntil(files + " files have reached the other cluster", LIMIT, () -> nanos.size() >= files);
         }
 
         @Override

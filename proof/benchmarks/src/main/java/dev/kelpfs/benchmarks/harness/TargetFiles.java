@@ -83,7 +83,7 @@ final class TargetFiles {
             for (Future<?> part : parts) part.get();
         } catch (ExecutionException failed) {
             Throwable cause = requireNonNull(failed.getCause());
-            throw new IOException("the files to be read could not be stored: " + cause.getMessage(), cause);
+            throw new IOException("failed to store the files to read: " + cause.getMessage(), cause);
         }
         Collections.shuffle(stored, random);
         Files.write(file, stored.stream().map(id -> "/" + id).toList(), StandardCharsets.US_ASCII);

@@ -60,8 +60,8 @@ public final class WarmupHarness {
         for (int round = 1; round <= options.rounds(); round++) {
             for (LoadKind kind : KINDS) {
                 System.out.println("round " + round + " of " + options.rounds() + ", " + kind.title);
-                run(kind, options.weed(), options.against().isPresent() ? kind.title + ", here" : kind.title);
-                if (options.against().isPresent()) run(kind, options.against().get(), kind.title + ", there");
+                run(kind, options.weed(), options.against().isPresent() ? kind.title + ", candidate" : kind.title);
+                if (options.against().isPresent()) run(kind, options.against().get(), kind.title + ", baseline");
             }
         }
         return render();
@@ -92,9 +92,9 @@ public final class WarmupHarness {
     }
 
     private String render() {
-        List<String> heads = new ArrayList<>(List.of("thousand requests a second, and as a share of warm"));
+        List<String> heads = new ArrayList<>(List.of("thousand requests/s (% of warm rate)"));
         SHOWN.forEach(end -> heads.add("to " + end + " s"));
-        heads.addAll(List.of("warm", "CPU µs at first", "CPU µs warm"));
+        heads.addAll(List.of("warm", "CPU µs cold", "CPU µs warm"));
         MarkdownTable table = new MarkdownTable(heads.toArray(String[]::new));
         samples.forEach((row, windows) -> {
             List<Sample> warm = windows.entrySet().stream().filter(window -> window.getKey() > WARM_SECONDS)

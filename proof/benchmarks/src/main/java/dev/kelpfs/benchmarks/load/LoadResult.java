@@ -13,7 +13,7 @@ import java.time.Duration;
  */
 public record LoadResult(long requests, long failures, Duration elapsed, long p50Nanos, long p99Nanos) {
     public LoadResult {
-        if (requests < 0 || failures < 0) throw new IllegalArgumentException("counts below zero");
+        if (requests < 0 || failures < 0) throw new IllegalArgumentException("counts must not be negative");
     }
 
     /** Responses per second. */

@@ -24,7 +24,7 @@ public final class OwnLoad implements LoadGenerator {
 
     @Override
     public String describe() {
-        return "own generator, " + THREADS + " threads";
+        return "built-in generator, " + THREADS + " threads";
     }
 
     @Override
@@ -47,7 +47,7 @@ public final class OwnLoad implements LoadGenerator {
             }
         } catch (ExecutionException failed) {
             Throwable cause = requireNonNull(failed.getCause());
-            throw new IOException("no load on " + workload.address() + ": " + cause.getMessage(), cause);
+            throw new IOException("load run against " + workload.address() + " failed: " + cause.getMessage(), cause);
         }
         return new LoadResult(
                 latencies.count(), failures, ticker.since(start), latencies.percentile(0.5), latencies.percentile(0.99));

@@ -38,7 +38,7 @@ final class ResponseParser {
 
     private boolean acceptHead(ByteBuffer in) throws IOException {
         while (in.hasRemaining()) {
-            if (headLength == head.length) throw new IOException("an answer's head is longer than " + head.length + " bytes");
+            if (headLength == head.length) throw new IOException("response headers exceed " + head.length + " bytes");
             byte b = in.get();
             head[headLength++] = b;
             if (b == '\n' && headLength >= 4 && head[headLength - 3] == '\n') {
@@ -51,12 +51,12 @@ final class ResponseParser {
     }
 
     private void parseHead() throws IOException {
-        if (headLength < 12 || head[0] != 'H' || head[8] != ' ') throw new IOException("an answer does not begin with HTTP/1.1");
+        if (headLength < 12 || head[0] != 'H' || head[8] != ' ') throw new IOException("response does not start with HTTP/1.1");
         status = (head[9] - '0') * 100 + (head[10] - '0') * 10 + head[11] - '0';
         bodyLeft = 0;
         for (int at = 0; at < headLength; at = nextLine(at)) {
             if (startsWith(at, "content-length:")) bodyLeft = number(at + "content-length:".length());
-            if (startsWith(at, "transfer-encoding:")) throw new IOException("chunked answers are not measured");
+            if (startsWith(at, "transfer-encoding:")) throw new IOException("chunked responses are not supported");
         }
     }
 

@@ -59,7 +59,7 @@ public final class SteadyReads {
         try {
             return work.get();
         } catch (ExecutionException failed) {
-            throw new IOException("the steady reads broke off: " + failed.getCause(), failed.getCause());
+            throw new IOException("steady reads aborted: " + failed.getCause(), failed.getCause());
         }
     }
 

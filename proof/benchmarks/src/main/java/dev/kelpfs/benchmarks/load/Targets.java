@@ -19,7 +19,7 @@ final class Targets {
 
     static Targets read(Workload workload) throws IOException {
         List<String> text = Files.readAllLines(workload.targets(), StandardCharsets.US_ASCII);
-        if (text.isEmpty()) throw new IOException(workload.targets() + " has no line: at least one target is needed");
+        if (text.isEmpty()) throw new IOException(workload.targets() + " is empty; at least one target is required");
         byte[][] lines = new byte[text.size()][];
         for (int i = 0; i < lines.length; i++) lines[i] = text.get(i).getBytes(StandardCharsets.US_ASCII);
         return new Targets(lines, workload.order());

@@ -37,10 +37,10 @@ public final class WrkLoad implements LoadGenerator {
             Matcher version = Pattern.compile("^wrk (?:debian/)?(\\S+)").matcher(output);
             Path script = directory.resolve("load.lua");
             try (InputStream in = WrkLoad.class.getResourceAsStream("load.lua")) {
-                if (in == null) throw new IllegalStateException("load.lua is not in the jar");
+                if (in == null) throw new IllegalStateException("load.lua is missing from the jar");
                 Files.write(script, in.readAllBytes());
             }
-            return Optional.of(new WrkLoad(script, version.find() ? version.group(1) : "of unknown version"));
+            return Optional.of(new WrkLoad(script, version.find() ? version.group(1) : "(unknown version)"));
         } catch (IOException notInstalled) {
             return Optional.empty();
         }
@@ -65,13 +65,13 @@ public final class WrkLoad implements LoadGenerator {
                 script.toString(), url, "--", workload.method(), workload.targets().toString(),
                 workload.order().name().toLowerCase(Locale.ROOT), rest.toString(), Integer.toString(threads));
         Called called = call(command, duration.plus(GRACE));
-        if (called.exitCode() != 0) throw new IOException("wrk ended with " + called.exitCode() + ": " + called.output());
+        if (called.exitCode() != 0) throw new IOException("wrk exited with code " + called.exitCode() + ": " + called.output());
         return parse(called.output());
     }
 
     static LoadResult parse(String output) throws IOException {
         Matcher result = RESULT.matcher(output);
-        if (!result.find()) throw new IOException("wrk printed no line kelp-load, but: " + output);
+        if (!result.find()) throw new IOException("no kelp-load line in wrk output: " + output);
         return new LoadResult(
                 Long.parseLong(result.group(1)),
                 Long.parseLong(result.group(2)),
@@ -88,7 +88,7 @@ public final class WrkLoad implements LoadGenerator {
             process.getOutputStream().close();
             // Its output is a few lines, so it cannot fill the pipe while we wait.
             if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new IOException(command.get(0) + " did not end within " + limit.toSeconds() + " s");
+                throw new IOException(command.get(0) + " did not exit within " + limit.toSeconds() + " s");
             }
             return new Called(process.exitValue(), new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
         } finally {

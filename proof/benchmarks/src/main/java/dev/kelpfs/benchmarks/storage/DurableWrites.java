@@ -75,7 +75,7 @@ final class DurableWrites {
                     long key = keys.incrementAndGet();
                     AppendResult result =
                             volume.append(OpenedStore.draft(key, data.putLong(0, key)), Durability.POWER_LOSS);
-                    if (!(result instanceof AppendResult.Stored)) throw new IOException("a write ended in " + result);
+                    if (!(result instanceof AppendResult.Stored)) throw new IOException("write failed: " + result);
                 }
                 return done;
             }));

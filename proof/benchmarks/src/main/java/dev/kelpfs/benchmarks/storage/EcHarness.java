@@ -48,7 +48,7 @@ public final class EcHarness {
     private final Path weed;
     private final int rounds;
     private final Ticker ticker;
-    private final MarkdownTable table = new MarkdownTable("", "median", "lowest", "highest", "wanted", "");
+    private final MarkdownTable table = new MarkdownTable("", "median", "min", "max", "target", "");
 
     private EcHarness(RoundsOptions options, Ticker ticker) {
         this.weed = options.weed();
@@ -83,11 +83,11 @@ public final class EcHarness {
         SplittableRandom random = new SplittableRandom(1);
         for (byte[] shard : data) random.nextBytes(shard);
         ReedSolomon code = ReedSolomon.of(ShardRatio.DEFAULT);
-        rates("memory, copied on one core", 0, () -> {
+        rates("memory copy on one core", 0, () -> {
             for (int i = 0; i < data.length; i++) System.arraycopy(data[i], 0, copy[i], 0, SHARD_BYTES);
         });
-        rates("parity of 10 data shards", ENCODED_AT_LEAST, () -> code.encode(data, made, SHARD_BYTES));
-        rates("four lost data shards", REBUILT_AT_LEAST,
+        rates("encode 10 data shards", ENCODED_AT_LEAST, () -> code.encode(data, made, SHARD_BYTES));
+        rates("rebuild four lost data shards", REBUILT_AT_LEAST,
                 () -> code.compute(LAST_TEN_BITS, data, FIRST_FOUR_BITS, made, SHARD_BYTES));
     }
 
@@ -108,20 +108,20 @@ public final class EcHarness {
         Path directory = Files.createTempDirectory("kelp-bench-ec-");
         try (OpenedStore opened = OpenedStore.open(disk, directory, ticker)) {
             Volume volume = opened.create(1);
-            System.out.println("writing a volume of 1 GiB");
+            System.out.println("writing a 1 GiB volume");
             byte[] content = new byte[FILE_BYTES];
             SplittableRandom random = new SplittableRandom(2);
             for (int key = 1; key <= FILES; key++) {
                 random.nextBytes(content);
                 AppendResult stored = volume.append(OpenedStore.draft(key, ByteBuffer.wrap(content)), Durability.PROCESS_DEATH);
-                if (!(stored instanceof AppendResult.Stored)) throw new IllegalStateException("an append ended in " + stored);
+                if (!(stored instanceof AppendResult.Stored)) throw new IllegalStateException("append failed: " + stored);
             }
             volume.markReadOnly(false, false);
             List<Double> disks = new ArrayList<>();
             List<Double> encodings = new ArrayList<>();
             List<Double> times = new ArrayList<>();
             for (int round = -1; round < rounds; round++) {
-                System.out.println("encoding it, round " + (round + 1));
+                System.out.println("encoding, round " + (round + 1));
                 double alone = copy(disk, volume.files().dat(), directory.resolve("copy"));
                 long start = ticker.nanos();
                 opened.store().shards().encode(volume, ShardRatio.DEFAULT, () -> false);
@@ -133,8 +133,8 @@ public final class EcHarness {
                 times.add(encoding / alone);
             }
             row("1 GiB read and 1.4 GiB written", "%.2f s", disks, "", false);
-            row("a volume of 1 GiB encoded", "%.2f s", encodings, "", false);
-            row("  times", "%.2f", times, "<= " + MAX_RATIO, Medians.of(times, time -> time) > MAX_RATIO);
+            row("1 GiB volume encoded", "%.2f s", encodings, "", false);
+            row("  ratio", "%.2f", times, "<= " + MAX_RATIO, Medians.of(times, time -> time) > MAX_RATIO);
         } finally {
             disk.deleteTree(directory);
         }
@@ -143,10 +143,10 @@ public final class EcHarness {
     private void reads() throws IOException, InterruptedException {
         System.out.println("reading small files");
         List<CodedReads.Rates> rates = CodedReads.measure(weed, rounds, ticker);
-        row("GET of 1 KiB, plain volume", "%,.0f/s", rates.stream().map(CodedReads.Rates::plain).toList(), "", false);
-        row("GET of 1 KiB, from shards", "%,.0f/s", rates.stream().map(CodedReads.Rates::coded).toList(), "", false);
+        row("GET 1 KiB, regular volume", "%,.0f/s", rates.stream().map(CodedReads.Rates::plain).toList(), "", false);
+        row("GET 1 KiB, EC volume", "%,.0f/s", rates.stream().map(CodedReads.Rates::coded).toList(), "", false);
         List<Double> shares = rates.stream().map(rate -> rate.coded() / rate.plain()).toList();
-        row("  share", "%.2f", shares, ">= " + CODED_READS_AT_LEAST, Medians.of(shares, share -> share) < CODED_READS_AT_LEAST);
+        row("  ratio", "%.2f", shares, ">= " + CODED_READS_AT_LEAST, Medians.of(shares, share -> share) < CODED_READS_AT_LEAST);
     }
 
     /** Seconds for reading a file once and writing 1.4 times its length, synced. */

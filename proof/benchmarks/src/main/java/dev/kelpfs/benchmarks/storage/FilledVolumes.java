@@ -33,7 +33,7 @@ public final class FilledVolumes {
             for (int i = 0; i < files; i++) {
                 AppendResult result =
                         all.get(i % volumes).append(OpenedStore.draft(i + 1, data.duplicate()), Durability.PROCESS_DEATH);
-                if (!(result instanceof AppendResult.Stored)) throw new IOException("a file for the measurement ended in " + result);
+                if (!(result instanceof AppendResult.Stored)) throw new IOException("failed to store a benchmark file: " + result);
                 ids.add(new FileId(new VolumeId(1 + i % volumes), new NeedleKey(i + 1), OpenedStore.COOKIE));
             }
         }

@@ -61,7 +61,7 @@ final class LargeVolume {
                 DeleteResult deleted =
                         volume.delete(key(random.nextInt(1, needles + 1)), Optional.empty(), Durability.PROCESS_DEATH);
                 if (!(deleted instanceof DeleteResult.Deleted || deleted instanceof DeleteResult.NotFound)) {
-                    throw new IllegalStateException("a deletion for the measurement ended in " + deleted);
+                    throw new IllegalStateException("benchmark delete failed: " + deleted);
                 }
             }
             return needles / seconds;
@@ -74,7 +74,7 @@ final class LargeVolume {
         // Retries with a blocking call, as a server does, if the old record is not in memory.
         if (result instanceof AppendResult.Busy) result = volume.append(draft, Durability.PROCESS_DEATH);
         if (!(result instanceof AppendResult.Stored)) {
-            throw new IllegalStateException("an append for the measurement ended in " + result);
+            throw new IllegalStateException("benchmark append failed: " + result);
         }
     }
 
@@ -91,7 +91,7 @@ final class LargeVolume {
                 directory.toString(), Integer.toString(needles)));
         Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
         String answer = new String(process.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).strip();
-        if (process.waitFor() != 0) throw new IOException("opening the large volume failed");
+        if (process.waitFor() != 0) throw new IOException("failed to open the large volume");
         return Duration.ofNanos(Long.parseLong(answer));
     }
 
@@ -111,10 +111,10 @@ final class LargeVolume {
                     hit.close();
                     live++;
                 } else if (!(found instanceof FindResult.Deleted)) {
-                    throw new IllegalStateException("needle " + i + " is lost: " + found);
+                    throw new IllegalStateException("needle " + i + " is missing: " + found);
                 }
             }
-            if (live < needles - needles / CHANGED_SHARE) throw new IllegalStateException("only " + live + " needles live");
+            if (live < needles - needles / CHANGED_SHARE) throw new IllegalStateException("only " + live + " needles are live");
             System.out.println(took.toNanos());
         }
     }

@@ -65,7 +65,7 @@ public record ManyFiles(Path directory, long files) {
                 }
             }
             MountResult first = store.store().mount(volume(0));
-            if (!(first instanceof MountResult.Mounted(Volume mounted))) throw new IOException("the copy of a volume ended in " + first);
+            if (!(first instanceof MountResult.Mounted(Volume mounted))) throw new IOException("failed to mount the copied volume: " + first);
             delete(mounted);
             store.store().unmount(volume(0));
             return rate;
@@ -82,7 +82,7 @@ public record ManyFiles(Path directory, long files) {
             NeedleDraft draft = OpenedStore.draft(1 + number, data.putLong(0, number).putLong(Long.BYTES, ~number));
             AppendResult stored = volume.tryAppend(draft);
             if (stored instanceof AppendResult.Busy) stored = volume.append(draft, Durability.PROCESS_DEATH);
-            if (!(stored instanceof AppendResult.Stored)) throw new IOException("an append for the measurement ended in " + stored);
+            if (!(stored instanceof AppendResult.Stored)) throw new IOException("benchmark append failed: " + stored);
         }
     }
 
@@ -91,7 +91,7 @@ public record ManyFiles(Path directory, long files) {
             NeedleKey key = new NeedleKey(1 + number);
             DeleteResult deleted = volume.tryDelete(key, Optional.empty());
             if (deleted instanceof DeleteResult.Busy) deleted = volume.delete(key, Optional.empty(), Durability.PROCESS_DEATH);
-            if (!(deleted instanceof DeleteResult.Deleted)) throw new IOException("a deletion for the measurement ended in " + deleted);
+            if (!(deleted instanceof DeleteResult.Deleted)) throw new IOException("benchmark delete failed: " + deleted);
         }
     }
 }

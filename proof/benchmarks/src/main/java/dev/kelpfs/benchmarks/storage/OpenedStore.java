@@ -43,7 +43,7 @@ record OpenedStore(Store store) implements AutoCloseable {
         AllocateResult created = store.allocate(new NewVolume(
                 new VolumeId(id), CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD, 0));
         if (created instanceof AllocateResult.Allocated(Volume volume)) return volume;
-        throw new IllegalStateException("no volume could be made for the measurement: " + created);
+        throw new IllegalStateException("failed to create a benchmark volume: " + created);
     }
 
     static NeedleDraft draft(long key, ByteBuffer data) {

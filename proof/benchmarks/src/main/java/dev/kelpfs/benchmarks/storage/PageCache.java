@@ -27,7 +27,7 @@ public final class PageCache {
         for (Path file : files) {
             Process process = new ProcessBuilder("dd", "if=" + file, "iflag=nocache", "count=0", "status=none").inheritIO().start();
             if (!process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS) || process.exitValue() != 0) {
-                throw new IOException("dd could not drop " + file + " from memory");
+                throw new IOException("dd failed to evict " + file + " from the page cache");
             }
         }
     }

@@ -23,7 +23,7 @@ public final class StorageHarness {
 
     private final StorageOptions options;
     private final Ticker ticker;
-    private final MarkdownTable table = new MarkdownTable("", "median", "lowest", "highest", "wanted", "writes a sync", "ms a sync", "");
+    private final MarkdownTable table = new MarkdownTable("", "median", "min", "max", "target", "writes/sync", "ms/sync", "");
 
     private StorageHarness(StorageOptions options, Ticker ticker) {
         this.options = options;
@@ -68,7 +68,7 @@ public final class StorageHarness {
         System.out.println("writing " + options.needles() + " needles");
         double rate = large.fill(options.needles());
         table.row(text("append, one thread, %,d needles", options.needles()), text("%,.0f/s", rate), "", "", "", "", "", "");
-        System.out.println("opening them");
+        System.out.println("opening the volume");
         List<Double> seconds = new ArrayList<>();
         large.open(options.needles());
         for (int i = 0; i < options.rounds(); i++) seconds.add(large.open(options.needles()).toNanos() / 1e9);
@@ -79,7 +79,7 @@ public final class StorageHarness {
     }
 
     private void durable(DurableWrites writes, Duration delay) throws IOException, InterruptedException {
-        String disk = delay.isZero() ? "this disk" : "with " + delay.toMillis() + " ms added to a sync";
+        String disk = delay.isZero() ? "this disk" : "with " + delay.toMillis() + " ms added per sync";
         compare(writes, 1, delay, disk, ONE_VOLUME_AT_LEAST);
         if (options.volumes() > 1) compare(writes, options.volumes(), delay, disk, VOLUMES_AT_LEAST);
     }
@@ -96,10 +96,10 @@ public final class StorageHarness {
             times.add(shared.getLast().perSecond() / single.getLast().perSecond());
         }
         String where = (volumes == 1 ? "1 volume, " : volumes + " volumes, ") + disk;
-        rates("fsync, one writer a volume, " + where, single);
+        rates("fsync, one writer per volume, " + where, single);
         rates("fsync, " + options.writers() + " writers, " + where, shared);
         boolean asked = Medians.of(single, DurableWrites.Rate::syncMillis) > SYNC_MILLIS_THAT_COUNT;
-        row("  times", "%.1f", times, asked ? ">= " + atLeast : "", asked && Medians.of(times, time -> time) < atLeast);
+        row("  speedup", "%.1f", times, asked ? ">= " + atLeast : "", asked && Medians.of(times, time -> time) < atLeast);
     }
 
     private void rates(String name, List<DurableWrites.Rate> rates) {

@@ -32,7 +32,7 @@ record StorageOptions(
 
     private static void within(String name, long value, long least, long most) {
         if (value < least || value > most) {
-            throw new IllegalArgumentException("-" + name + " is " + least + " to " + most + ", got " + value);
+            throw new IllegalArgumentException("-" + name + " must be between " + least + " and " + most + ", got " + value);
         }
     }
 
@@ -66,11 +66,11 @@ record StorageOptions(
         try {
             return Integer.parseInt(text);
         } catch (NumberFormatException noNumber) {
-            throw new IllegalArgumentException("-" + name + " needs a number, got \"" + text + "\"", noNumber);
+            throw new IllegalArgumentException("-" + name + " must be a number, got \"" + text + "\"", noNumber);
         }
     }
 
     private static IllegalArgumentException unreadable(String argument) {
-        return new IllegalArgumentException("cannot read \"" + argument + "\"\n" + USAGE);
+        return new IllegalArgumentException("invalid argument \"" + argument + "\"\n" + USAGE);
     }
 }

@@ -76,7 +76,7 @@ final class MeasuredStore implements AutoCloseable {
                 names.create(directories.get(client).child(name(number)), FILE, WriteOptions.DEFAULT));
         double finds = load.run(new int[bare.size()], (client, number) -> {
             String name = name(number % inserted[client]);
-            if (store.find(directories.get(client).child(name)).isEmpty()) throw new IOException(name + " is lost");
+            if (store.find(directories.get(client).child(name)).isEmpty()) throw new IOException(name + " is missing");
         });
         double listings = load.run(new int[bare.size()], (client, number) -> {
             int[] seen = new int[1];
@@ -102,7 +102,7 @@ final class MeasuredStore implements AutoCloseable {
                 new Kept("bare.events", HexFormat.of().toHexDigits(events.incrementAndGet()), event)));
         double finds = load.run(new int[bare.size()], (client, number) -> {
             int size = bare.get(client).find("/bare-" + client, name(number % bareInserted[client]));
-            if (size != value.length) throw new IOException("a value has " + size + " bytes, expected " + value.length);
+            if (size != value.length) throw new IOException("value has " + size + " bytes, expected " + value.length);
         });
         double listings = load.run(new int[bare.size()], (client, number) -> requirePage(
                 bare.get(client).list("/bare-" + client, name(number % from(bareInserted[client])), PAGE), bareInserted[client]));
@@ -115,7 +115,7 @@ final class MeasuredStore implements AutoCloseable {
     }
 
     private static void requirePage(int seen, int inserted) throws IOException {
-        if (seen < Math.min(PAGE, inserted - 1)) throw new IOException("a page has " + seen + " of " + inserted + " names");
+        if (seen < Math.min(PAGE, inserted - 1)) throw new IOException("page has " + seen + " of " + inserted + " entries");
     }
 
     private static String name(int number) {

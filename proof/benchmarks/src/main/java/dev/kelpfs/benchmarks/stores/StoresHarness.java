@@ -27,7 +27,7 @@ public final class StoresHarness {
     private static final Duration WARM_UP = Duration.ofSeconds(10);
 
     private final StoresOptions options;
-    private final MarkdownTable table = new MarkdownTable("names in a database", "filer", "bare driver", "share", "at least");
+    private final MarkdownTable table = new MarkdownTable("metadata store", "filer", "raw driver", "share", "minimum");
 
     private StoresHarness(StoresOptions options) {
         this.options = options;
@@ -127,12 +127,12 @@ public final class StoresHarness {
                 driver.add(other);
             }
         }
-        row(database + ": files created, with events", filer, driver, MeasuredStore.Rates::inserts);
+        row(database + ": creates, with events", filer, driver, MeasuredStore.Rates::inserts);
         double created = Medians.of(filer, MeasuredStore.Rates::inserts);
         double alone = Medians.of(entries, Double::doubleValue);
-        table.row(database + ": the same, driver without events", rate(created), rate(alone), share(created, alone), "");
-        row(database + ": names found", filer, driver, MeasuredStore.Rates::finds);
-        row(database + ": pages of 100 names", filer, driver, MeasuredStore.Rates::listings);
+        table.row(database + ": creates, driver without events", rate(created), rate(alone), share(created, alone), "");
+        row(database + ": lookups", filer, driver, MeasuredStore.Rates::finds);
+        row(database + ": listings of 100 entries", filer, driver, MeasuredStore.Rates::listings);
     }
 
     private void row(

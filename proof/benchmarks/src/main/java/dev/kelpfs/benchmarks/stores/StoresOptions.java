@@ -30,11 +30,11 @@ record StoresOptions(List<String> databases, int clients, int rounds, Duration d
             else throw new IllegalArgumentException("unknown option " + argument + "\n" + USAGE);
         }
         if (ALL.containsAll(databases)) return new StoresOptions(databases, clients, rounds, Duration.ofSeconds(seconds));
-        throw new IllegalArgumentException("-only is some of " + ALL + ", got " + databases + "\n" + USAGE);
+        throw new IllegalArgumentException("-only must be a subset of " + ALL + ", got " + databases + "\n" + USAGE);
     }
 
     private static int number(String argument, String value, int most) {
         if (value.matches("[0-9]{1,4}") && Integer.parseInt(value) >= 1 && Integer.parseInt(value) <= most) return Integer.parseInt(value);
-        throw new IllegalArgumentException("a number from 1 to " + most + " is expected in " + argument + "\n" + USAGE);
+        throw new IllegalArgumentException("expected a number between 1 and " + most + " in " + argument + "\n" + USAGE);
     }
 }

@@ -49,7 +49,7 @@ class LoadGeneratorTest {
         Workload workload = Workload.get(gone, targets(directory));
         assertThatThrownBy(() -> new OwnLoad(Ticker.system()).run(workload, 2, Duration.ofMillis(50)))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("no load on");
+                .hasMessageContaining("load run against");
     }
 
     @Test
@@ -62,7 +62,7 @@ class LoadGeneratorTest {
             Supplier<byte[]> own = targets.of(thread, 2);
             int share = thread == 0 ? 2 : 3;
             for (int i = 0; i < share; i++) assertThat(seen.add(Arrays.toString(own.get()))).isTrue();
-            assertThat(seen.add(Arrays.toString(own.get()))).as("the second time round").isFalse();
+            assertThat(seen.add(Arrays.toString(own.get()))).as("second pass").isFalse();
         }
         assertThat(seen).hasSize(5);
     }
@@ -82,7 +82,7 @@ class LoadGeneratorTest {
                     Workload.get(server.address(), targets(directory)),
                     new Workload(server.address(), "POST", targets(directory), Workload.Order.SEQUENTIAL,
                             List.of("Content-Type: text/plain"), new byte[3000]))) {
-                LoadResult result = Await.value("a load with answers", Await.LONGEST, () -> Optional
+                LoadResult result = Await.value("a load run with responses", Await.LONGEST, () -> Optional
                         .of(generator.run(workload, 5, duration)).filter(load -> load.requests() >= 5 || load.failures() > 0));
                 assertThat(result.failures()).as(generator.describe()).isZero();
                 assertThat(result.p99Nanos()).isGreaterThanOrEqualTo(result.p50Nanos()).isPositive();

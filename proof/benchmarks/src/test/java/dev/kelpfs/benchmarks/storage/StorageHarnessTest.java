@@ -49,7 +49,7 @@ class StorageHarnessTest {
     void saysWhatItCannotRead() {
         assertThatThrownBy(() -> StorageOptions.parse("-needels=5"))
                 .hasMessageContaining("needels").hasMessageContaining("usage");
-        assertThatThrownBy(() -> StorageOptions.parse("-rounds=0")).hasMessageContaining("1 to 99");
+        assertThatThrownBy(() -> StorageOptions.parse("-rounds=0")).hasMessageContaining("between 1 and 99");
         assertThatThrownBy(() -> StorageOptions.parse("-seconds=x")).hasMessageContaining("number");
     }
 }

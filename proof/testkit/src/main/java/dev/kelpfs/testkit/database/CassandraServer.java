@@ -96,11 +96,10 @@ public final class CassandraServer implements DatabaseServer {
     public static CassandraServer start(Path directory) throws IOException, InterruptedException {
         String jars = System.getProperty("kelp.cassandra", "");
         if (jars.isEmpty()) {
-            skip("-Dkelp.cassandra names no directory with the jars of a server, so nothing is tried with Cassandra; "
-                    + "files/namespace/real-databases gets them");
+            skip("skipping Cassandra tests: -Dkelp.cassandra is not set to a directory with the server jars;" + " files/namespace/real-databases downloads them");
         }
         Optional<Path> java = java17();
-        if (java.isEmpty()) skip("Cassandra needs Java 17, and neither JAVA17_HOME nor /usr/lib/jvm has one, so nothing is tried with it");
+        if (java.isEmpty()) skip("skipping Cassandra tests: Java 17 is required but was not found in JAVA17_HOME or /usr/lib/jvm");
         return new CassandraServer(java.orElseThrow(), Path.of(jars), directory);
     }
 
@@ -141,7 +140,7 @@ public final class CassandraServer implements DatabaseServer {
         ManagedProcess started = ManagedProcess.start(plan);
         for (int minute = 1;; minute++) {
             try {
-                started.awaitUntil("Cassandra takes clients", Await.LONGEST, () -> {
+                started.awaitUntil("Cassandra accepts connections", Await.LONGEST, () -> {
                     try (Socket socket = new Socket("127.0.0.1", clients.http())) {
                         return socket.isConnected();
                     }

@@ -29,7 +29,7 @@ public final class EtcdServer implements DatabaseServer {
     /** Skips the test if none is installed. */
     public static EtcdServer start(Path directory) throws InterruptedException {
         Path program = DatabaseServer.program("etcd").orElseGet(() -> {
-            String reason = "no etcd is installed here (Debian: apt install etcd-server), so nothing is tried with etcd";
+            String reason = "skipping etcd tests: etcd is not installed (Debian: apt install etcd-server)";
             // Maven reports nothing of tests that a class skips as a whole.
             System.out.println(reason);
             return abort(reason);
@@ -52,7 +52,7 @@ public final class EtcdServer implements DatabaseServer {
         ManagedProcess started = ManagedProcess.start(plan);
         HttpRequest health = HttpRequest.newBuilder(URI.create("http://" + address() + "/health")).timeout(Duration.ofSeconds(5)).build();
         try (HttpClient http = HttpClient.newHttpClient()) {
-            started.awaitUntil("etcd is well", Duration.ofSeconds(60), () ->
+            started.awaitUntil("etcd is healthy", Duration.ofSeconds(60), () ->
                     http.send(health, HttpResponse.BodyHandlers.ofString()).body().contains("\"true\""));
         }
         return started;

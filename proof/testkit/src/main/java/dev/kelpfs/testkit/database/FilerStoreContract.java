@@ -94,7 +94,7 @@ public abstract class FilerStoreContract {
         assertEquals(all, names("/big", "", false, 5000));
         assertEquals(all.subList(0, 1), names("/big", "", true, 1));
         assertEquals(all.subList(100, 300), names("/big", "f0099", false, 200));
-        assertEquals(all.subList(100, 300), names("/big", "f0099x", true, 200), "from a name that is not there");
+        assertEquals(all.subList(100, 300), names("/big", "f0099x", true, 200), "from a name that does not exist");
         assertEquals(all.subList(2999, 3000), names("/big", "f2999", true, 200));
         assertEquals(List.of(), names("/big", "f2999", false, 200));
         assertEquals(List.of(), names("/none", "", false, 200));
@@ -181,7 +181,7 @@ public abstract class FilerStoreContract {
                     while (!done.get()) {
                         int first = Integer.parseInt(text("/c", "z").orElseThrow());
                         int second = Integer.parseInt(text("/c", "a").orElseThrow());
-                        assertTrue(!isWhole || second >= first, "row a had " + second + " after row z had " + first);
+                        assertTrue(!isWhole || second >= first, "row a was " + second + " after row z was " + first);
                         assertEquals(2, names("/c", "", false, 10).size());
                     }
                     return null;
@@ -190,7 +190,7 @@ public abstract class FilerStoreContract {
             try {
                 for (int i = 1; i <= 200; i++) {
                     store.write(List.of(put("/c", "z", "" + i), put("/c", "a", "" + i)));
-                    assertEquals(Optional.of("" + i), text("/c", "a"), "what was written before is read");
+                    assertEquals(Optional.of("" + i), text("/c", "a"), "a read sees the preceding write");
                 }
             } finally {
                 done.set(true);

@@ -45,7 +45,7 @@ public final class RedisServer implements DatabaseServer {
 
     private static Path program() {
         return DatabaseServer.program("redis-server").or(() -> DatabaseServer.program("valkey-server")).orElseGet(() -> {
-            String reason = "no redis-server is installed here (Debian: apt install redis-server), so nothing is tried with Redis";
+            String reason = "skipping Redis tests: redis-server is not installed (Debian: apt install redis-server)";
             // Maven reports nothing of tests that a class skips as a whole.
             System.out.println(reason);
             return abort(reason);
@@ -59,7 +59,7 @@ public final class RedisServer implements DatabaseServer {
 
     private ManagedProcess start() throws InterruptedException {
         ManagedProcess started = ManagedProcess.start(plan);
-        started.awaitUntil("Redis answers", Duration.ofSeconds(60), () -> {
+        started.awaitUntil("Redis responds", Duration.ofSeconds(60), () -> {
             try (Socket socket = new Socket("127.0.0.1", port.http())) {
                 socket.getOutputStream().write("PING\r\n".getBytes(US_ASCII));
                 return socket.getInputStream().read() == '+';

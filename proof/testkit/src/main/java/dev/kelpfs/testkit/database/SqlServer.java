@@ -50,7 +50,7 @@ public final class SqlServer implements DatabaseServer {
                 for (Path version : all) if (Files.isExecutable(version.resolve("bin/postgres"))) versions.add(version.resolve("bin"));
             }
         }
-        if (versions.isEmpty()) skip("no PostgreSQL is installed here (Debian: apt install postgresql), so nothing is tried with it");
+        if (versions.isEmpty()) skip("skipping PostgreSQL tests: PostgreSQL is not installed (Debian: apt install postgresql)");
         Path bin = versions.getFirst();
         PortPair port = PortPair.reserve();
         Path data = directory.resolve("data");
@@ -66,7 +66,7 @@ public final class SqlServer implements DatabaseServer {
     /** Skips the test if it is not installed. @param options more of them, in the form of its command line */
     public static SqlServer mariadb(Path directory, String... options) throws IOException, InterruptedException {
         Path program = DatabaseServer.program("mariadbd").orElse(null);
-        if (program == null) skip("no MariaDB is installed here (Debian: apt install mariadb-server), so nothing is tried with it");
+        if (program == null) skip("skipping MariaDB tests: MariaDB is not installed (Debian: apt install mariadb-server)");
         PortPair port = PortPair.reserve();
         String user = System.getProperty("user.name");
         run(directory, List.of("mariadb-install-db", "--no-defaults", "--user=" + user, "--datadir=" + directory.resolve("data"),
@@ -129,12 +129,12 @@ public final class SqlServer implements DatabaseServer {
     private ManagedProcess start() throws InterruptedException {
         for (int tries = 1; tries < MAX_STARTS; tries++) {
             ManagedProcess started = ManagedProcess.start(plan);
-            started.awaitUntil("it answers or ends", Await.LONGEST, () -> !started.isAlive() || answers());
+            started.awaitUntil("the server responds or exits", Await.LONGEST, () -> !started.isAlive() || answers());
             if (started.isAlive()) return started;
             started.close();
         }
         ManagedProcess last = ManagedProcess.start(plan);
-        last.awaitUntil("it answers", Await.LONGEST, this::answers);
+        last.awaitUntil("the server responds", Await.LONGEST, this::answers);
         return last;
     }
 

@@ -59,7 +59,7 @@ public final class ExchangeReplay {
         /** A server without gRPC. */
         public static Endpoint ofHttp(String address) {
             return new Endpoint(address, (method, message, take) -> {
-                throw new IllegalArgumentException(address + " has no gRPC, but " + method + " is called");
+                throw new IllegalArgumentException("cannot call " + method + ": " + address + " has no gRPC endpoint");
             });
         }
     }
@@ -122,7 +122,7 @@ public final class ExchangeReplay {
             else if (!text.startsWith(expected.get("error").getAsString() + ":")) throw new AssertionError(method + ": " + text);
             return;
         }
-        if (expected.has("error")) throw new AssertionError(method + ": no error but " + answer);
+        if (expected.has("error")) throw new AssertionError(method + ": expected an error, got " + answer);
         if (expected.has("json")) JsonExpectation.check(expected.get("json"), answer, method);
         save(step, answer, Map.of());
     }
@@ -149,7 +149,7 @@ public final class ExchangeReplay {
         boolean fits = (!expected.has("text") || answer.text().equals(expected.get("text").getAsString()))
                 && (!expected.has("base64") || Arrays.equals(answer.body(), bytes(expected)))
                 && (!expected.has("length") || answer.body().length == expected.get("length").getAsInt());
-        if (!fits) throw new AssertionError(at + ": the body has " + answer.body().length + " bytes: " + answer.text());
+        if (!fits) throw new AssertionError(at + ": unexpected body of " + answer.body().length + " bytes: " + answer.text());
         if (expected.has("matches")) JsonExpectation.matches(expected.get("matches").getAsString(), answer.text(), at);
     }
 
@@ -165,7 +165,7 @@ public final class ExchangeReplay {
             String found = answer.headers().get(header.getKey().toLowerCase(Locale.ROOT));
             String what = at + ": header " + header.getKey();
             if (header.getValue().isJsonNull()) {
-                if (found != null) throw new AssertionError(what + " is there: " + found);
+                if (found != null) throw new AssertionError(what + " should be absent, got " + found);
             } else if (found == null) {
                 throw new AssertionError(what + " is missing");
             } else {

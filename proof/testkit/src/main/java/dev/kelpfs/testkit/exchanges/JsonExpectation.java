@@ -37,7 +37,7 @@ final class JsonExpectation {
     }
 
     private static void matches(String regex, JsonElement found, String at) {
-        if (!found.isJsonPrimitive()) throw new AssertionError(at + ": " + found + " is no text that could match " + regex);
+        if (!found.isJsonPrimitive()) throw new AssertionError(at + ": " + found + " is not a string and cannot match " + regex);
         matches(regex, found.getAsString(), at);
     }
 
@@ -52,17 +52,17 @@ final class JsonExpectation {
                 }
             }
         }
-        throw new AssertionError(at + ": no item like " + item + " in " + found);
+        throw new AssertionError(at + ": no item matching " + item + " in " + found);
     }
 
     private static void members(JsonObject expected, JsonElement found, String at) {
-        if (!(found instanceof JsonObject object)) throw new AssertionError(at + ": " + found + " is no object");
+        if (!(found instanceof JsonObject object)) throw new AssertionError(at + ": " + found + " is not an object");
         for (Map.Entry<String, JsonElement> member : expected.entrySet()) {
             String name = member.getKey();
             boolean wantsNone = member.getValue() instanceof JsonObject rule && isOnly(rule, "absent");
-            if (wantsNone && object.has(name)) throw new AssertionError(at + "." + name + " is there: " + object.get(name));
+            if (wantsNone && object.has(name)) throw new AssertionError(at + "." + name + " should be absent, got " + object.get(name));
             if (wantsNone) continue;
-            if (!object.has(name)) throw new AssertionError(at + "." + name + " is missing in " + object);
+            if (!object.has(name)) throw new AssertionError(at + "." + name + " is missing from " + object);
             check(member.getValue(), object.get(name), at + "." + name);
         }
     }

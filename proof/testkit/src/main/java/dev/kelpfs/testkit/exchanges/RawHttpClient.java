@@ -61,7 +61,7 @@ public final class RawHttpClient {
             String length = headers.getOrDefault("content-length", "");
             if (length.isEmpty()) return in.readAllBytes();
             byte[] body = in.readNBytes(Integer.parseInt(length));
-            if (body.length < Integer.parseInt(length)) throw new EOFException("the body has " + body.length + " of " + length + " bytes");
+            if (body.length < Integer.parseInt(length)) throw new EOFException("truncated body: got " + body.length + " of " + length + " bytes");
             return body;
         }
         ByteArrayOutputStream body = new ByteArrayOutputStream();
@@ -75,7 +75,7 @@ public final class RawHttpClient {
     private static String line(InputStream in) throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         for (int c = in.read(); c != '\n'; c = in.read()) {
-            if (c < 0) throw new EOFException("the answer ends in the middle of a line");
+            if (c < 0) throw new EOFException("response ended in the middle of a line");
             if (c != '\r') line.write(c);
         }
         return line.toString(ISO_8859_1);

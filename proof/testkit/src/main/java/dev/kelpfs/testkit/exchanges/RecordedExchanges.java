@@ -98,7 +98,7 @@ public final class RecordedExchanges implements AutoCloseable {
 
     private static List<JsonObject> cases(String file) throws IOException {
         try (InputStream in = RecordedExchanges.class.getResourceAsStream("/exchanges/" + file + ".json")) {
-            if (in == null) throw new IOException("no resource /exchanges/" + file + ".json");
+            if (in == null) throw new IOException("resource /exchanges/" + file + ".json not found");
             Iterable<JsonElement> cases = JsonParser.parseString(new String(in.readAllBytes(), UTF_8)).getAsJsonObject()
                     .getAsJsonArray("cases");
             return StreamSupport.stream(cases.spliterator(), false).map(JsonElement::getAsJsonObject).toList();

@@ -41,7 +41,7 @@ final class PortLock implements AutoCloseable {
             }
             return directory;
         } catch (IOException failed) {
-            throw new UncheckedIOException("cannot make " + directory, failed);
+            throw new UncheckedIOException("failed to create " + directory, failed);
         }
     }
 
@@ -83,7 +83,7 @@ final class PortLock implements AutoCloseable {
         try {
             channel.close();
         } catch (IOException failed) {
-            throw new UncheckedIOException("cannot close the lock file of a port", failed);
+            throw new UncheckedIOException("failed to close a port lock file", failed);
         }
     }
 }

@@ -63,7 +63,7 @@ final class ProxiedConnection {
                     if (n < 0) return;
                     bytesLost = true;
                 } else if (bytesLost) {
-                    throw new IOException("bytes were dropped before: a stream must not have a hole");
+                    throw new IOException("cannot resume a stream after bytes were dropped");
                 } else if (n < 0) {
                     to.shutdownOutput();
                     directionEnded();

@@ -52,14 +52,14 @@ public final class SimulatedNetwork implements AutoCloseable {
      */
     public SimulatedNetwork(Path directory, int machines) {
         if (machines < 1 || machines > MAX_MACHINES) {
-            throw new IllegalArgumentException("1 to " + MAX_MACHINES + " machines, not " + machines);
+            throw new IllegalArgumentException("machine count must be between 1 and " + MAX_MACHINES + ", got " + machines);
         }
         this.directory = directory;
         this.machines = machines;
         try {
             Files.writeString(hostsFile(OUTSIDE), hosts(0));
         } catch (IOException failed) {
-            throw new UncheckedIOException("cannot write a hosts file in " + directory, failed);
+            throw new UncheckedIOException("failed to write a hosts file in " + directory, failed);
         }
     }
 
@@ -89,8 +89,8 @@ public final class SimulatedNetwork implements AutoCloseable {
 
     /** Connects a machine with all that have joined. @param ports on which it listens or will listen */
     public synchronized void join(int machine, List<Integer> ports) throws IOException {
-        if (machine < 1 || machine > machines) throw new IllegalArgumentException("there are machines 1 to " + machines);
-        if (joined.containsKey(machine)) throw new IllegalArgumentException(name(machine) + " has joined already");
+        if (machine < 1 || machine > machines) throw new IllegalArgumentException("machine must be between 1 and " + machines);
+        if (joined.containsKey(machine)) throw new IllegalArgumentException(name(machine) + " has already joined");
         Files.writeString(hostsFile(name(machine)), hosts(machine));
         for (Map.Entry<Integer, List<Integer>> other : joined.entrySet()) {
             for (int port : ports) links.add(link(other.getKey(), machine, port));
@@ -140,7 +140,7 @@ public final class SimulatedNetwork implements AutoCloseable {
         try {
             proxy.acceptNew();
         } catch (IOException taken) {
-            throw new UncheckedIOException("the address of " + proxy + " was taken meanwhile", taken);
+            throw new UncheckedIOException("the address of " + proxy + " was taken in the meantime", taken);
         }
     }
 

@@ -139,7 +139,7 @@ public final class TcpProxy implements AutoCloseable {
             return server;
         } catch (IOException failed) {
             server.close();
-            throw new IOException("cannot listen on " + address, failed);
+            throw new IOException("failed to listen on " + address, failed);
         }
     }
 
@@ -192,7 +192,7 @@ public final class TcpProxy implements AutoCloseable {
                 // The port is closed only after the thread has left accept().
                 acceptor.join();
             } catch (IOException failed) {
-                throw new UncheckedIOException("cannot close " + socket, failed);
+                throw new UncheckedIOException("failed to close " + socket, failed);
             } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
             }

@@ -48,7 +48,7 @@ public final class ManagedProcess implements AutoCloseable {
             process.onExit().thenAccept(RUNNING::remove);
             return new ManagedProcess(plan, process, log);
         } catch (IOException failed) {
-            throw new UncheckedIOException("cannot start " + plan.name() + " as " + plan.command(), failed);
+            throw new UncheckedIOException("failed to start " + plan.name() + " with command " + plan.command(), failed);
         }
     }
 
@@ -79,7 +79,7 @@ public final class ManagedProcess implements AutoCloseable {
 
     /** Sends a signal. @throws IllegalStateException if it has exited */
     public void signal(Signal signal) {
-        if (!isAlive()) throw new IllegalStateException(describe("no SIG" + signal + " for it"));
+        if (!isAlive()) throw new IllegalStateException(describe("cannot send SIG" + signal));
         signal.send(pid());
     }
 
@@ -109,14 +109,14 @@ public final class ManagedProcess implements AutoCloseable {
      */
     public int awaitExit(Duration limit) throws InterruptedException {
         if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
-            throw new AssertionError(describe("did not end within " + limit.toMillis() + " ms"));
+            throw new AssertionError(describe("did not exit within " + limit.toMillis() + " ms"));
         }
         return process.exitValue();
     }
 
     /** Waits for a log line since this start that contains the pattern. @return that line */
     public String awaitLine(Pattern pattern, Duration limit) throws InterruptedException {
-        awaitUntil("it logs " + pattern, limit, () -> log.find(pattern).isPresent());
+        awaitUntil("the log contains " + pattern, limit, () -> log.find(pattern).isPresent());
         return log.find(pattern).orElseThrow();
     }
 
@@ -132,7 +132,7 @@ public final class ManagedProcess implements AutoCloseable {
         } catch (AssertionError tooLate) {
             throw new AssertionError(describe(String.valueOf(tooLate.getMessage())), tooLate);
         }
-        if (!held[0]) throw new AssertionError(describe("ended before " + what));
+        if (!held[0]) throw new AssertionError(describe("exited while waiting until " + what));
     }
 
     @Override
@@ -146,8 +146,8 @@ public final class ManagedProcess implements AutoCloseable {
     }
 
     private String describe(String what) {
-        String state = process.isAlive() ? "running as " + pid() : "exit code " + process.exitValue();
-        return plan.name() + " (" + state + "): " + what + "\n--- end of " + plan.log() + "\n" + log.tail();
+        String state = process.isAlive() ? "running, pid " + pid() : "exit code " + process.exitValue();
+        return plan.name() + " (" + state + "): " + what + "\n--- tail of " + plan.log() + "\n" + log.tail();
     }
 
     private static void killTree(Process process) {

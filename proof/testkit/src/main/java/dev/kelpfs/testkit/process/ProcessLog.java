@@ -35,7 +35,7 @@ public final class ProcessLog {
             Files.createDirectories(file.toAbsolutePath().getParent());
             return new ProcessLog(file, Files.exists(file) ? Files.size(file) : 0);
         } catch (IOException failed) {
-            throw new UncheckedIOException("cannot prepare the log " + file, failed);
+            throw new UncheckedIOException("failed to prepare log file " + file, failed);
         }
     }
 
@@ -52,7 +52,7 @@ public final class ProcessLog {
             }
             return Optional.empty();
         } catch (IOException failed) {
-            throw new UncheckedIOException("cannot read the log " + file, failed);
+            throw new UncheckedIOException("failed to read log file " + file, failed);
         }
     }
 
@@ -65,7 +65,7 @@ public final class ProcessLog {
             in.readFully(bytes);
             return new String(bytes, StandardCharsets.UTF_8);
         } catch (IOException failed) {
-            throw new UncheckedIOException("cannot read the log " + file, failed);
+            throw new UncheckedIOException("failed to read log file " + file, failed);
         }
     }
 }

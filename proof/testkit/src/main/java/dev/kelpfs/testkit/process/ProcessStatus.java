@@ -28,7 +28,7 @@ public record ProcessStatus(long residentBytes, long peakResidentBytes, Duration
             if (line.startsWith("VmRSS:")) resident = kibibytes(line) * 1024;
             if (line.startsWith("VmHWM:")) peak = kibibytes(line) * 1024;
         }
-        if (resident < 0 || peak < 0) throw new IOException("process " + pid + " has exited: no memory in " + directory);
+        if (resident < 0 || peak < 0) throw new IOException("process " + pid + " has exited: no memory statistics in " + directory);
         String stat = Files.readString(directory.resolve("stat"));
         // The process name in parentheses may contain spaces, so fields are counted after it.
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");

@@ -26,8 +26,8 @@ public enum Signal {
         try {
             result = (int) KILL_CALL.invokeExact((int) pid, number);
         } catch (Throwable unexpected) {
-            throw new IllegalStateException("the call of kill(2) itself failed", unexpected);
+            throw new IllegalStateException("failed to invoke kill(2)", unexpected);
         }
-        if (result != 0) throw new IllegalStateException("no SIG" + this + " for process " + pid + ": gone, or not ours");
+        if (result != 0) throw new IllegalStateException("failed to send SIG" + this + " to process " + pid + ": no such process, or permission denied");
     }
 }

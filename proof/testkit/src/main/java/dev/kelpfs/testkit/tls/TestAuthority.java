@@ -80,7 +80,7 @@ public final class TestAuthority {
                     Der.element(IP_ADDRESS, InetAddress.getByName("127.0.0.1").getAddress()),
                     Der.element(IP_ADDRESS, InetAddress.getByName("::1").getAddress()));
         } catch (IOException impossible) {
-            throw new IllegalStateException("literal addresses need no looking up", impossible);
+            throw new IllegalStateException("literal addresses require no lookup", impossible);
         }
         String issued = sign(
                 new X500Principal("CN=" + commonName), keys.getPublic(), Der.sequence(ALTERNATIVE_NAMES, Der.octets(names)));
@@ -100,7 +100,7 @@ public final class TestAuthority {
             generator.initialize(bits);
             return generator.generateKeyPair();
         } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("this Java runtime makes no keys of the kind " + algorithm, missing);
+            throw new IllegalStateException("this Java runtime cannot generate " + algorithm + " keys", missing);
         }
     }
 
@@ -110,7 +110,7 @@ public final class TestAuthority {
             generator.initialize(new ECGenParameterSpec("secp256r1"));
             return generator.generateKeyPair();
         } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("this Java runtime has no curve P-256", missing);
+            throw new IllegalStateException("this Java runtime does not support curve P-256", missing);
         }
     }
 
@@ -131,7 +131,7 @@ public final class TestAuthority {
             signature.update(content);
             return pem("CERTIFICATE", Der.sequence(content, ECDSA_WITH_SHA256, Der.bits(signature.sign())));
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("a certificate could not be signed", impossible);
+            throw new IllegalStateException("failed to sign a certificate", impossible);
         }
     }
 }

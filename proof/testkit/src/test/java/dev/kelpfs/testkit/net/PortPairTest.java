@@ -21,8 +21,8 @@ class PortPairTest {
             for (int i = 0; i < 200; i++) {
                 PortPair pair = PortPair.reserve();
                 pairs.add(pair);
-                assertThat(ports.add(pair.http())).as("%s given twice", pair).isTrue();
-                assertThat(ports.add(pair.grpc())).as("%s given twice", pair).isTrue();
+                assertThat(ports.add(pair.http())).as("%s reserved twice", pair).isTrue();
+                assertThat(ports.add(pair.grpc())).as("%s reserved twice", pair).isTrue();
                 assertThat(pair.http()).isBetween(10_000, 22_000);
                 assertThat(pair.grpc() - pair.http()).isEqualTo(10_000);
             }

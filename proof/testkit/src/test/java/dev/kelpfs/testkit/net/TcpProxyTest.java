@@ -52,7 +52,7 @@ class TcpProxyTest {
             socket.shutdownOutput();
             assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8)).isEqualTo("hello");
         }
-        Await.until("the connection is given back", LIMIT, () -> proxy.openConnections() == 0);
+        Await.until("the connection is released", LIMIT, () -> proxy.openConnections() == 0);
         assertThat(proxy.acceptedConnections()).isEqualTo(1);
         assertThat(proxy).hasToString("proxy client -> echo (" + proxy.address() + " -> " + echo.getLocalSocketAddress() + ")");
     }
@@ -76,7 +76,7 @@ class TcpProxyTest {
             say(socket, "a");
             hear(socket, "a");
         }
-        Await.until("a stream with a hole is reset", LIMIT, this::isResetBehindAHole);
+        Await.until("a stream with a gap is reset", LIMIT, this::isResetBehindAHole);
         try (Socket fresh = connect()) {
             say(fresh, "works");
             hear(fresh, "works");
@@ -122,7 +122,7 @@ class TcpProxyTest {
             try {
                 say(socket, "c");
                 int next = socket.getInputStream().read();
-                assertThat(next).as("a byte from behind the hole").isNotEqualTo('c');
+                assertThat(next).as("a byte sent after the gap").isNotEqualTo('c');
                 return next < 0;
             } catch (SocketException reset) {
                 return true;

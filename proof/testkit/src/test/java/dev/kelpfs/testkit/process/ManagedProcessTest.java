@@ -82,7 +82,7 @@ class ManagedProcessTest {
     @Test
     void knowsMemoryAndProcessorTime(TestDirectory directory) throws Exception {
         try (ManagedProcess process = ManagedProcess.start(shell(directory, "while :; do :; done"))) {
-            Await.until("it has used the processor", LIMIT, () -> process.status().processorTime().toMillis() >= 50);
+            Await.until("it has used CPU time", LIMIT, () -> process.status().processorTime().toMillis() >= 50);
             ProcessStatus status = process.status();
             assertThat(status.residentBytes()).isBetween(100L * 1024, 1L << 30);
             assertThat(status.peakResidentBytes()).isGreaterThanOrEqualTo(status.residentBytes());
@@ -96,7 +96,7 @@ class ManagedProcessTest {
         long child = Long.parseLong(Files.readString(directory.resolve("child")).trim());
         assertThat(ProcessHandle.of(child)).isPresent();
         process.close();
-        Await.until("the child is gone", LIMIT, () -> hasEnded(child));
+        Await.until("the child has exited", LIMIT, () -> hasEnded(child));
     }
 
     /** In a container whose first process waits for nobody, an orphan that has ended stays as a zombie. */

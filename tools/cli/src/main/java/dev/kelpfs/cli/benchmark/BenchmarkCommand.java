@@ -26,18 +26,18 @@ public final class BenchmarkCommand implements Command {
             ClusterFlags.REPLICATION.withDefault("000"),
             ClusterFlags.DISK,
             Flag.integer("c", 16, "number of parallel workers"),
-            Flag.integer("n", 1024 * 1024, "files to write in total, and files to read"),
-            Flag.integer("size", 1024, "bytes of a file; each has up to 63 more"),
-            Flag.text("list", "", "file for the ids written; empty is benchmark_list.txt in the temporary directory"),
-            Flag.integer("deletePercent", 0, "share of files that are deleted one second after their upload"),
-            Flag.toggle("readOnly", false, "read only, the files of -list"),
-            Flag.toggle("writeOnly", false, "write only"),
-            Flag.toggle("readSequentially", false, "read in the order of -list instead of at random"),
-            Flag.toggle("fsync", false, "wait for an fsync of each file before its upload succeeds"),
+            Flag.integer("n", 1024 * 1024, "total number of files to write, and to read"),
+            Flag.integer("size", 1024, "file size in bytes; up to 63 random bytes are added"),
+            Flag.text("list", "", "file that lists the written ids; defaults to benchmark_list.txt in the temporary directory"),
+            Flag.integer("deletePercent", 0, "percentage of files to delete one second after upload"),
+            Flag.toggle("readOnly", false, "only read the files in -list"),
+            Flag.toggle("writeOnly", false, "only write files"),
+            Flag.toggle("readSequentially", false, "read files in -list order instead of randomly"),
+            Flag.toggle("fsync", false, "fsync each file before acknowledging its upload"),
             OutputForm.FLAG,
-            Flag.integer("maxCpu", 0, "processors to use; 0 for all")
-                    .later("bound on processors of its own; start it with taskset, which bounds any program"),
-            Flag.text("cpuprofile", "", "file for a profile of the processor time").later("profiles"),
+            Flag.integer("maxCpu", 0, "number of CPUs to use; 0 for all")
+                    .later("built-in CPU limit; run it under taskset instead"),
+            Flag.text("cpuprofile", "", "CPU profile output file").later("profiles"),
             Flag.toggle("debug", false, "print the id of every file")));
 
     @Override
@@ -52,18 +52,18 @@ public final class BenchmarkCommand implements Command {
 
     @Override
     public String summary() {
-        return "write and read load test";
+        return "run a write and read load test";
     }
 
     @Override
     public String description() {
         return """
-                Writes -n files with -c workers, each with an id of its own, then reads as many of them at random, and reports
-                both: rates, bytes, and how long requests took. A write is measured with the request for its id.
+                Writes -n files with -c workers, each file under a new id, then reads as many at random. Reports
+                throughput, bytes and latency for both phases. Write latency includes the assign request.
 
-                The load runs on this machine and costs processors: start it on another one than the servers to measure them.
+                The load generator uses CPU; for accurate results, run it on a different machine from the servers.
 
-                Ends with 0 if no request failed, else with 1.""";
+                Exits with 0 if all requests succeeded, and 1 otherwise.""";
     }
 
     @Override
@@ -82,8 +82,7 @@ public final class BenchmarkCommand implements Command {
         List<PhaseReport> reports = new ArrayList<>();
         boolean withoutList = invocation.flags().isOn("readOnly") && !Files.exists(BenchmarkPlan.list(invocation));
         if (withoutList && !invocation.flags().isOn("writeOnly")) {
-            throw new StartException("there is no list " + BenchmarkPlan.list(invocation)
-                    + "; write files first, without -readOnly, or give the -list of an earlier run");
+            throw new StartException("id list " + BenchmarkPlan.list(invocation) + " does not exist; write files first by omitting -readOnly, or pass the -list of an earlier run");
         }
         return tool.run(() -> {
             BenchmarkPlan plan = BenchmarkPlan.of(invocation);

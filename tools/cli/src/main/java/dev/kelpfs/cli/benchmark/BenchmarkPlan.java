@@ -25,7 +25,7 @@ record BenchmarkPlan(
         FlagValues flags = invocation.flags();
         boolean readOnly = flags.isOn("readOnly");
         boolean writeOnly = flags.isOn("writeOnly");
-        if (readOnly && writeOnly) throw new WrongArgumentsException("-readOnly and -writeOnly leave nothing to do; give one");
+        if (readOnly && writeOnly) throw new WrongArgumentsException("-readOnly and -writeOnly are mutually exclusive");
         return new BenchmarkPlan(
                 (int) inRange(flags, "c", 1, MAX_WORKERS),
                 inRange(flags, "n", 0, Integer.MAX_VALUE),
@@ -45,6 +45,6 @@ record BenchmarkPlan(
     private static long inRange(FlagValues flags, String name, long from, long to) throws WrongArgumentsException {
         long value = flags.integer(name);
         if (value >= from && value <= to) return value;
-        throw new WrongArgumentsException("-" + name + " must be " + from + " to " + to + ", got " + value);
+        throw new WrongArgumentsException("-" + name + " must be between " + from + " and " + to + ", got " + value);
     }
 }

@@ -105,7 +105,7 @@ final class PhaseRun {
                     throw new IOException("the benchmark was interrupted", interrupted);
                 } catch (ExecutionException failed) {
                     workers.forEach(other -> other.cancel(true));
-                    throw new IOException("a worker stopped: " + failed.getCause(), failed.getCause());
+                    throw new IOException("a worker failed: " + failed.getCause(), failed.getCause());
                 }
             }
         }

@@ -36,7 +36,7 @@ final class ReadPhase {
 
     PhaseReport run() throws IOException {
         List<FileId> ids = ids();
-        if (ids.isEmpty()) throw new IOException("the list " + plan.list() + " names no file; write some first");
+        if (ids.isEmpty()) throw new IOException("id list " + plan.list() + " is empty; write some files first");
         long requests = plan.sequential() ? ids.size() : plan.requests();
         PhaseCounters counters = new PhaseCounters(requests);
         return phase.run(TITLE, counters, () -> {
@@ -51,7 +51,7 @@ final class ReadPhase {
     private void read(FileId id, byte[] buffer, PhaseCounters counters) {
         phase.seen(id.toString());
         long startNanos = phase.context().ticker().nanos();
-        try (FileContent content = kelp.get(id).orElseThrow(() -> new KelpException("there is no such file"))) {
+        try (FileContent content = kelp.get(id).orElseThrow(() -> new KelpException("file not found"))) {
             long bytes = drain(content.body(), buffer);
             counters.completed(phase.context().ticker().since(startNanos).toNanos(), bytes);
         } catch (IOException failed) {
@@ -74,7 +74,7 @@ final class ReadPhase {
                 if (!text.isEmpty() && !text.startsWith("#")) ids.add(FileId.parse(text));
             }
         } catch (IllegalArgumentException notAnId) {
-            throw new IOException("the list " + plan.list() + " holds something else than file ids: " + notAnId.getMessage(),
+            throw new IOException("id list " + plan.list() + " contains an invalid file id: " + notAnId.getMessage(),
                     notAnId);
         }
         return ids;

@@ -114,7 +114,7 @@ final class WritePhase {
 
     private void delete(FileId id) {
         try {
-            if (!kelp.delete(id)) throw new KelpException("it was deleted already");
+            if (!kelp.delete(id)) throw new KelpException("already deleted");
             counters.completedUnmeasured();
         } catch (KelpException failed) {
             counters.failed();

@@ -58,9 +58,7 @@ final class ClusterBackup {
         saved.claim(cluster);
         Names names = saveNames();
         if (names.volumes().isEmpty() && saved.names().haveFiles()) {
-            throw new IOException("the filer has no files with data, but the backup has; nothing was saved. If the filer has lost its"
-                    + " names, fs.meta.load in weed shell brings back names.meta.gz. If all files were deleted on purpose, use another"
-                    + " directory");
+            throw new IOException("the filer has no files with data, but the existing backup does;" + " nothing was saved. If the filer lost its metadata, restore names.meta.gz with fs.meta.load" + " in weed shell. If all files were deleted on purpose, use another directory");
         }
         ClusterTopology topology = servers.topology();
         Set<Long> present = new TreeSet<>(ClusterVolumes.holders(topology).keySet());
@@ -68,18 +66,18 @@ final class ClusterBackup {
         saved.begin();
         Set<Long> failed = save(present);
         if (!failed.isEmpty()) {
-            say.accept("these volumes were not saved; the backup lacks what was stored in them since the last run: " + failed);
+            say.accept("failed to save these volumes, so the backup lacks data written to them since the last run: " + failed);
         }
         // A master forgets the volumes of a server that is away, and right after its own start it knows none.
         Set<Long> away = new TreeSet<>(names.volumes());
         away.removeAll(present);
         if (!away.isEmpty()) {
-            say.accept("no server has these volumes now, which files need: " + away + "; start the missing servers, and run this again");
+            say.accept("these volumes are referenced by files but are not on any live server: " + away + "; start the missing servers and run the backup again");
         }
         int copied = present.size() - failed.size();
         if (copied == 0 && !(failed.isEmpty() && away.isEmpty())) {
             // The names of the last backup fit only the volumes of the last backup: what was replaced since is deleted in new copies.
-            say.accept("no volume was saved, so the last backup stays as it is");
+            say.accept("no volume was saved; keeping the previous backup");
             return new Report(names.count(), copied, copiedBytes, false);
         }
         present.removeAll(failed);
@@ -101,12 +99,12 @@ final class ClusterBackup {
         try {
             for (long id : servers.deleted(absent)) saved.volumes().delete(id(id));
         } catch (IOException failed) {
-            say.accept("copies of deleted volumes stay until the next run: " + failed.getMessage());
+            say.accept("keeping backups of deleted volumes until the next run: " + failed.getMessage());
         }
     }
 
     private Names saveNames() throws IOException {
-        try (Progress shown = progress.apply("saving names", "names")) {
+        try (Progress shown = progress.apply("saving metadata", "entries")) {
             return saved.names().save(filer, () -> shown.add(1, 0));
         }
     }
@@ -176,9 +174,9 @@ final class ClusterBackup {
             volumes.removeAll(failed);
             revision = saved.names().revise(filer, volumes);
         }
-        revision.lost().forEach(path -> say.accept("the cluster itself lacks data of " + path));
-        if (!revision.newVolumes().isEmpty()) say.accept("some files were replaced faster than they could be saved; run this again");
-        if (!failed.isEmpty()) say.accept("these volumes were not saved, which replaced files need: " + failed + "; run this again");
+        revision.lost().forEach(path -> say.accept("data for " + path + " is missing in the cluster itself"));
+        if (!revision.newVolumes().isEmpty()) say.accept("some files were replaced faster than they could be saved; run the backup again");
+        if (!failed.isEmpty()) say.accept("failed to save these volumes, which replaced files reference: " + failed + "; run the backup again");
         return revision.lost().isEmpty() && revision.newVolumes().isEmpty() && failed.isEmpty();
     }
 }

@@ -26,8 +26,8 @@ import java.util.concurrent.Executors;
 
 /** {@code weed cluster.backup}. */
 public final class ClusterBackupCommand implements Command {
-    static final Flag DIRECTORY = Flag.text("dir", "", "directory of the backup");
-    static final Flag FILER = Flag.text("filer", "localhost:8888", "address of the filer");
+    static final Flag DIRECTORY = Flag.text("dir", "", "backup directory");
+    static final Flag FILER = Flag.text("filer", "localhost:8888", "filer address");
     private static final FlagTable FLAGS = FlagTable.of(List.of(ClusterFlags.MASTER, FILER, DIRECTORY, OutputForm.FLAG));
 
     @Override
@@ -42,23 +42,23 @@ public final class ClusterBackupCommand implements Command {
 
     @Override
     public String summary() {
-        return "save a whole cluster in a directory, or bring the backup up to date";
+        return "back up a whole cluster to a directory, or update an existing backup";
     }
 
     @Override
     public String description() {
         return """
-                Saves all names of a filer, and then all volumes, while the cluster is in use. Later runs copy only what was stored since.
-                weed cluster.restore brings it back into an empty cluster. Encrypted files stay encrypted; their keys are among the
-                names, so protect the directory accordingly.
+                Backs up a filer's metadata and then all volumes while the cluster is live. Later runs are incremental.
+                Use weed cluster.restore to restore into an empty cluster. Encrypted files stay encrypted, but their
+                keys are part of the metadata, so protect the directory accordingly.
 
-                If a run is stopped on the way, the backup before it stays whole. Until the next run ends, that takes the room of the
-                volumes that were vacuumed since.
+                If a run is interrupted, the previous backup stays intact. Until the next run completes, this takes
+                extra space for the volumes that have been vacuumed since.
 
-                Erasure-coded volumes are saved as plain ones, which needs room for twice the largest of them meanwhile.
+                Erasure-coded volumes are saved as regular ones, which temporarily needs twice the size of the largest.
 
-                Ends with 0 if the backup is complete. If volumes are missing because their servers are away, or files because their data
-                is lost, it names them and ends with 1.""";
+                Exits with 0 if the backup is complete. If volumes are missing because their servers are down, or files
+                because their data is lost, lists them and exits with 1.""";
     }
 
     @Override
@@ -95,14 +95,13 @@ public final class ClusterBackupCommand implements Command {
 
     static Path directory(Invocation invocation) throws WrongArgumentsException {
         String text = invocation.flags().text(DIRECTORY.name());
-        if (text.isEmpty()) throw new WrongArgumentsException("-dir is missing, expected the directory of the backup");
+        if (text.isEmpty()) throw new WrongArgumentsException("missing -dir; specify the backup directory");
         return LocalPath.of(text);
     }
 
     private static String text(OutputForm form, ClusterBackup.Report report) {
         return switch (form) {
-            case TEXT -> report.names() + " names and " + report.volumes() + " volumes are saved, " + report.copiedBytes()
-                    + " bytes were copied";
+            case TEXT -> "saved " + report.names() + " entries and " + report.volumes() + " volumes, copied " + report.copiedBytes() + " bytes";
             case JSON -> JsonObject.of(json -> json.put("names", report.names()).put("volumes", report.volumes())
                     .put("copiedBytes", report.copiedBytes()).put("complete", report.isComplete()));
         };

@@ -64,20 +64,19 @@ final class ClusterRestore {
         ByteString backup = saved.names().digest();
         Optional<RestoreProgress> earlier = RestoreProgress.load(filer);
         if (earlier.isPresent() && !earlier.get().backup().equals(backup)) {
-            throw new IOException("a part of another backup was restored into this cluster; go on with that one, or use a new cluster");
+            throw new IOException("this cluster holds a partial restore of a different backup;" + " resume that restore, or use a new cluster");
         }
         if (earlier.isEmpty()) requireEmpty(topology);
-        if (saved.rollBack()) say.accept("the last run of cluster.backup has not ended, so the backup before it is restored");
+        if (saved.rollBack()) say.accept("the last cluster.backup run did not complete; restoring the previous backup");
         saved.names().read(record -> {
             names++;
             if (!saved.hasAll(record.getEntry().getChunksList())) reportLost(record);
         });
         if (lost > 0 && !skipsLost) {
-            say.accept("the data of these " + lost + " files is not in the backup; nothing was restored."
-                    + " Use -skipLost to restore the others");
+            say.accept("the data of these " + lost + " files is missing from the backup; nothing was restored. Use -skipLost to restore the other" + " files");
             return false;
         }
-        if (earlier.isPresent()) say.accept("an earlier run has restored a part of this backup; the rest follows");
+        if (earlier.isPresent()) say.accept("resuming a partial restore of this backup");
         // Reading the names took its time: the cluster may be in use by now, or the master may know more of what an earlier run has sent.
         ClusterTopology now = servers.topology();
         if (earlier.isEmpty()) {
@@ -86,11 +85,10 @@ final class ClusterRestore {
         }
         int volumes = sendVolumes(now);
         lost = 0;
-        try (Progress progress = context.progress().start("creating names", "names", false).of(names, 0)) {
+        try (Progress progress = context.progress().start("restoring metadata", "entries", false).of(names, 0)) {
             createNames(backup, earlier, skipsLost, progress);
         }
-        context.out().println(restored + " names and " + volumes + " volumes are restored"
-                + (lost > 0 ? ", " + lost + " files without data were left out" : ""));
+        context.out().println("restored " + restored + " entries and " + volumes + " volumes" + (lost > 0 ? ", skipped " + lost + " files without data" : ""));
         if (lost > 0 && !skipsLost) return false;
         saved.assign(servers.clusterId());
         RestoreProgress.clear(filer);
@@ -137,7 +135,7 @@ final class ClusterRestore {
         List<Place> places = ClusterVolumes.places(topology, missing.size());
         long bytes = 0;
         for (VolumeFiles volume : missing) bytes += upload.bytes(volume);
-        try (Progress progress = context.progress().start("sending volumes", "volumes", false).of(missing.size(), bytes)) {
+        try (Progress progress = context.progress().start("uploading volumes", "volumes", false).of(missing.size(), bytes)) {
             for (int i = 0; i < missing.size(); i++) {
                 send(missing.get(i), places.get(i), progress);
                 progress.add(1, 0);
@@ -168,20 +166,19 @@ final class ClusterRestore {
 
     private void requireSent(VolumeId volume, ServerAddress holder) throws IOException {
         if (saved.volumes().isOn(holder, volume)) return;
-        throw new IOException("volume " + volume + " at " + holder + " is not the one of the backup: the cluster was used before the"
-                + " restore had ended; restore into a new cluster");
+        throw new IOException("volume " + volume + " on " + holder + " does not match the backup: the cluster was used before the restore completed;" + " restore into a new cluster");
     }
 
     /** Ids of new volumes and files begin again in a new cluster, so anything that is there could have the ids of the backup. */
     private void requireEmpty(ClusterTopology topology) throws IOException {
         if (topology.volumes().findAny().isPresent() || topology.ecVolumes().findAny().isPresent()) {
-            throw new IOException("the cluster has volumes already, whose ids could be those of the backup; restore into a new cluster");
+            throw new IOException("the cluster already has volumes, whose ids could collide with the backup;" + " restore into a new cluster");
         }
         for (Entry entry : filer.list("/", "", "", 10)) {
             String path = "/" + entry.getName();
             boolean isOwn = OWN_DIRECTORIES.contains(path) && (path.equals("/etc") || filer.list(path, "", "", 2).stream()
                     .allMatch(below -> below.getName().equals(".system")));
-            if (!isOwn) throw new IOException("the filer has files already, such as " + path + "; restore into a new cluster");
+            if (!isOwn) throw new IOException("the filer already has files, such as " + path + "; restore into a new cluster");
         }
     }
 
@@ -196,13 +193,13 @@ final class ClusterRestore {
         long start = context.ticker().nanos();
         while (!ClusterVolumes.holders(servers.topology()).keySet().containsAll(wanted)) {
             if (context.ticker().since(start).compareTo(LIMIT) > 0) {
-                throw new IOException("the master does not know all restored volumes after " + LIMIT.toMinutes() + " minutes");
+                throw new IOException("the master still does not know all restored volumes after " + LIMIT.toMinutes() + " minutes");
             }
             try {
                 context.ticker().sleep(PAUSE);
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
-                throw new InterruptedIOException("interrupted before the names were restored");
+                throw new InterruptedIOException("interrupted before the metadata was restored");
             }
         }
     }

@@ -21,7 +21,7 @@ import java.util.concurrent.Executors;
 
 /** {@code weed cluster.restore}. */
 public final class ClusterRestoreCommand implements Command {
-    private static final Flag SKIPS_LOST = Flag.toggle("skipLost", false, "leave out files whose data is not in the backup");
+    private static final Flag SKIPS_LOST = Flag.toggle("skipLost", false, "skip files whose data is missing from the backup");
     private static final FlagTable FLAGS =
             FlagTable.of(List.of(ClusterFlags.MASTER, ClusterBackupCommand.FILER, ClusterBackupCommand.DIRECTORY, SKIPS_LOST));
 
@@ -37,19 +37,20 @@ public final class ClusterRestoreCommand implements Command {
 
     @Override
     public String summary() {
-        return "bring a saved cluster back into an empty one";
+        return "restore a cluster backup into an empty cluster";
     }
 
     @Override
     public String description() {
         return """
-                Takes what weed cluster.backup has saved. The cluster must be new: it has servers and a filer, but no volumes and no files.
-                First it lists the files whose data is not in the backup, and changes nothing if there are any; -skipLost restores the
-                others. Then the volumes go to the servers with the most room, and the names to the filer. Volumes that had copies
-                get them again from the master.
+                Restores a backup created by weed cluster.backup. The cluster must be new: servers and a filer are
+                running, but there are no volumes or files.
+                First lists any files whose data is missing from the backup, and changes nothing if there are any;
+                -skipLost restores the other files. Then uploads the volumes to the servers with the most free slots,
+                and the metadata to the filer. The master re-replicates volumes that had replicas.
 
-                If it fails or is stopped on the way, the same command goes on where it was. If the last run of weed cluster.backup was
-                stopped on the way, the backup before it is restored.""";
+                If the restore fails or is interrupted, run the same command again to resume. If the last
+                weed cluster.backup run was interrupted, the previous backup is restored.""";
     }
 
     @Override

@@ -53,7 +53,7 @@ final class ClusterVolumes {
                 problem = notResponding(master, failed);
             }
         }
-        throw new IOException("the volumes are not known: " + problem);
+        throw new IOException("failed to list volumes: " + problem);
     }
 
     /** The id that the cluster got when it was founded; empty if the masters are those of the reference, which do not tell. */
@@ -73,7 +73,7 @@ final class ClusterVolumes {
                 call.cancel(null);
             }
         }
-        throw new IOException("the cluster is not known: " + problem);
+        throw new IOException("failed to get the cluster id: " + problem);
     }
 
     /**
@@ -96,11 +96,11 @@ final class ClusterVolumes {
                 problem = notResponding(master, failed);
             }
         }
-        throw new IOException("it is not known which volumes were deleted: " + problem);
+        throw new IOException("failed to determine which volumes were deleted: " + problem);
     }
 
     private static String notResponding(ServerAddress master, StatusRuntimeException failed) {
-        return master + " does not respond: " + GrpcStatusText.of(failed.getStatus());
+        return master + " did not respond: " + GrpcStatusText.of(failed.getStatus());
     }
 
     /** The servers of each volume, by its id. */
@@ -138,8 +138,7 @@ final class ClusterVolumes {
         List<Place> places = new ArrayList<>();
         while (places.size() < volumes) {
             Disk best = disks.stream().max(Comparator.comparingLong(disk -> disk.free[0])).filter(disk -> disk.free[0] > 0)
-                    .orElseThrow(() -> new IOException("the backup has " + volumes + " volumes, and the servers have room for "
-                            + places.size() + "; start another volume server, or raise its -max"));
+                    .orElseThrow(() -> new IOException("the backup has " + volumes + " volumes, but the servers have only " + places.size() + " free slots; start another volume server, or raise -max"));
             best.free[0]--;
             places.add(new Place(ServerAddress.parse(best.node.address()), best.view.type()));
         }

@@ -47,8 +47,7 @@ final class MovedPaths {
                 if (change.isOfDirectory()) directories.put(path, round);
             }
             if (paths.size() > MOST_PATHS) {
-                throw new IOException("more than " + MOST_PATHS + " files were renamed while the names were saved; the last backup"
-                        + " stays as it is. Run this again when fewer are renamed");
+                throw new IOException("more than " + MOST_PATHS + " files were renamed while the metadata was being saved;" + " keeping the previous backup. Retry when there are fewer renames");
             }
         });
         return !latest.isEmpty();

@@ -30,7 +30,7 @@ record RestoreProgress(ByteString backup, long names, long changeNanos) {
         ByteString value = filer.value(KEY);
         if (value.isEmpty()) return Optional.empty();
         int numbers = value.size() - 2 * Long.BYTES;
-        if (numbers < 0) throw new IOException("the filer has no readable progress of a restore; use a new cluster");
+        if (numbers < 0) throw new IOException("the restore checkpoint in the filer is corrupt; use a new cluster");
         ByteBuffer end = value.substring(numbers).asReadOnlyByteBuffer();
         return Optional.of(new RestoreProgress(value.substring(0, numbers), end.getLong(), end.getLong()));
     }

@@ -41,7 +41,7 @@ final class SavedCluster implements AutoCloseable {
     /** @throws IOException if there is no such directory, or another process uses it */
     static SavedCluster open(ProcessContext context, Path directory, RpcChannels channels) throws IOException {
         Disk disk = context.disk().get();
-        if (!disk.isDirectory(directory)) throw new IOException("-dir=" + directory + " is no directory");
+        if (!disk.isDirectory(directory)) throw new IOException("-dir=" + directory + " is not a directory");
         Path volumes = directory.resolve("volumes");
         disk.createDirectories(volumes);
         return new SavedCluster(disk, directory, VolumeBackup.open(volumes, environment(context), channels));
@@ -98,8 +98,7 @@ final class SavedCluster implements AutoCloseable {
         String known = disk.exists(cluster()) ? read(disk, cluster(), MAX_ID_BYTES).toStringUtf8() : "";
         if (known.isEmpty()) assign(clusterId);
         else if (!known.equals(clusterId)) {
-            throw new IOException(directory + " holds the backup of another cluster, " + known + "; nothing was saved. Restore it with"
-                    + " weed cluster.restore, or use another directory for cluster " + clusterId);
+            throw new IOException(directory + " holds the backup of another cluster, " + known + "; nothing was saved. Restore it with weed cluster.restore, or use a different directory for" + " cluster " + clusterId);
         }
     }
 
@@ -121,7 +120,7 @@ final class SavedCluster implements AutoCloseable {
             long size = file.size();
             ByteBuffer end = ByteBuffer.allocate((int) Math.min(most, size));
             while (end.hasRemaining()) {
-                if (file.read(end, size - end.remaining()) <= 0) throw new IOException(path + " became shorter while it was read");
+                if (file.read(end, size - end.remaining()) <= 0) throw new IOException(path + " was truncated while being read");
             }
             return ByteString.copyFrom(end.flip());
         }

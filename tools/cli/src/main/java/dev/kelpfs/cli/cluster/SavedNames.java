@@ -117,8 +117,7 @@ final class SavedNames {
             // Others are renamed meanwhile. Each round looks up only these, and so takes less time than the one before.
             do {
                 if (ends.size() == MOST_ROUNDS) {
-                    throw new IOException("files are renamed faster than they can be looked up, such as " + moved.roots().getFirst()
-                            + "; the last backup stays as it is. Run this again when fewer are renamed");
+                    throw new IOException("files such as " + moved.roots().getFirst() + " are being renamed faster than they can be looked up;" + " keeping the previous backup. Retry when there are fewer renames");
                 }
                 for (String path : moved.roots()) {
                     Optional<Entry> now = filer.find(path);
@@ -229,7 +228,7 @@ final class SavedNames {
     private void addMoved(NavigableSet<String> paths, FilerClient filer, Revision revision) throws IOException {
         NavigableSet<String> moved = paths;
         for (int i = 0; !moved.isEmpty(); i++) {
-            if (i == MOST_LOOKUPS) throw new IOException("some files are renamed again and again, such as " + moved.first());
+            if (i == MOST_LOOKUPS) throw new IOException("some files keep being renamed, such as " + moved.first());
             NavigableSet<String> present = moved;
             NavigableSet<String> missing = new TreeSet<>();
             MetadataFile.write(newNames(), sink -> {
@@ -272,7 +271,7 @@ final class SavedNames {
     }
 
     private void require() throws IOException {
-        if (!exist()) throw new IOException(directory + " holds no backup of a cluster: there is no " + names().getFileName());
+        if (!exist()) throw new IOException(directory + " does not contain a cluster backup: " + names().getFileName() + " is missing");
     }
 
     /** Whether there is a file that has data in a volume. */

@@ -73,7 +73,7 @@ final class VolumeUpload {
     }
 
     private static IOException refused(VolumeFiles files, Place place, String reason) {
-        return new IOException(place.server() + " did not take volume " + files.name().id() + ": " + reason);
+        return new IOException(place.server() + " rejected volume " + files.name().id() + ": " + reason);
     }
 
     private void send(VolumeFiles files, String suffix, Path path, Place place, LongConsumer watcher) throws IOException {
@@ -87,7 +87,7 @@ final class VolumeUpload {
             for (long sent = 0; sent < size; ) {
                 ByteBuffer piece = ByteBuffer.allocate((int) Math.min(PIECE_BYTES, size - sent));
                 while (piece.hasRemaining()) {
-                    if (file.read(piece, sent + piece.position()) <= 0) throw new IOException(path + " became shorter while it was sent");
+                    if (file.read(piece, sent + piece.position()) <= 0) throw new IOException(path + " was truncated during the upload");
                 }
                 call.send(ReceiveFileRequest.newBuilder().setFileContent(ByteString.copyFrom(piece.flip())).build());
                 sent += piece.limit();
@@ -99,7 +99,7 @@ final class VolumeUpload {
             throw refused(files, place, String.valueOf(failed.getMessage()));
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while sending " + path);
+            throw new InterruptedIOException("interrupted while uploading " + path);
         } finally {
             call.cancel();
         }
@@ -124,7 +124,7 @@ final class VolumeUpload {
                     throw new ExecutionException(error.isEmpty() ? "the server ended the call early" : error, null);
                 }
                 if (!changes.tryAcquire(SILENCE_MINUTES, TimeUnit.MINUTES)) {
-                    throw new TimeoutException("it took nothing for " + SILENCE_MINUTES + " minutes");
+                    throw new TimeoutException("the server accepted no data for " + SILENCE_MINUTES + " minutes");
                 }
             }
             requests.join().onNext(message);
@@ -136,7 +136,7 @@ final class VolumeUpload {
         }
 
         void cancel() {
-            if (!response.isDone()) requests.join().cancel("the file was not sent completely", null);
+            if (!response.isDone()) requests.join().cancel("the upload was aborted", null);
         }
 
         @Override
@@ -153,7 +153,7 @@ final class VolumeUpload {
 
         @Override
         public void onCompleted() {
-            response.completeExceptionally(new IOException("the server ended the call without an answer"));
+            response.completeExceptionally(new IOException("the server ended the call without a response"));
             changes.release();
         }
     }

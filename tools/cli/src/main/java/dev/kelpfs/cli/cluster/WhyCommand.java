@@ -41,10 +41,10 @@ public final class WhyCommand implements Command {
     private static final Duration MASTERS_WAIT = Duration.ofSeconds(10);
 
     private static final FlagTable FLAGS = FlagTable.of(List.of(
-            Flag.text("filer", "localhost:8888", "address of the filer"),
-            Flag.text("path", "", "a bucket, a path as in /buckets/pictures/a.jpg, or the id of a request that S3 has refused"),
-            Flag.text("user", "", "the user who writes; empty to leave rights out"),
-            Flag.text("o", "text", "form of the output: text or json")));
+            Flag.text("filer", "localhost:8888", "filer address"),
+            Flag.text("path", "", "a bucket, a path such as /buckets/pictures/a.jpg, or the id of a rejected S3 request"),
+            Flag.text("user", "", "user who performs the write; empty skips the permission check"),
+            Flag.text("o", "text", "output format: text or json")));
 
     @Override
     public String name() {
@@ -58,16 +58,17 @@ public final class WhyCommand implements Command {
 
     @Override
     public String summary() {
-        return "find out why something cannot be written";
+        return "diagnose why a write fails";
     }
 
     @Override
     public String description() {
         return """
-                Looks at everything that decides about a write, in its order: bucket, rights, rules of the path, quota, and a place for
-                the data. Says what is in the way and what to do. Ends with 0 if nothing is, else with 1. Nothing is stored.
+                Runs every check that applies to a write, in order: bucket, permissions, path rules, quota and data
+                placement. Reports what blocks the write and how to fix it, without storing anything. Exits with 0 if
+                nothing blocks it, and 1 otherwise.
 
-                For an hour, it also knows the changes that S3 gateways have refused, by the ids in their responses.""";
+                Writes that an S3 gateway rejected in the last hour can be looked up by the request id in the response.""";
     }
 
     @Override
@@ -88,7 +89,7 @@ public final class WhyCommand implements Command {
 
     private static List<Check> checks(Invocation invocation, ToolRun tool) throws IOException, WrongArgumentsException {
         String path = invocation.flags().text("path");
-        if (path.isEmpty()) throw new WrongArgumentsException("-path is missing: a bucket, a path, or the id of a request");
+        if (path.isEmpty()) throw new WrongArgumentsException("missing -path; specify a bucket, a path or a request id");
         boolean isRequest = RefusedRequest.isId(path);
         EntryPath where;
         ClientTls tls;
@@ -113,8 +114,8 @@ public final class WhyCommand implements Command {
             WriteChecks checks = new WriteChecks(files, () -> users, masters);
             if (!isRequest) return checks.of(where, invocation.flags().text("user"));
             RefusedRequest refused = checks.refused(path).orElseThrow(() -> new IOException(
-                    "no refused change with the id " + path + " is known; S3 gateways keep them for an hour"));
-            tool.say(refused.text() + ", at " + refused.time() + ". This is how it is now:");
+                    "no rejected request with id " + path + " found; S3 gateways keep them for one hour"));
+            tool.say(refused.text() + ", at " + refused.time() + ". Current state:");
             return checks.of(refused);
         }
     }

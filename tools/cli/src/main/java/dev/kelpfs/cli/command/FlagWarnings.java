@@ -24,7 +24,7 @@ public final class FlagWarnings {
                     notices.add("-" + flag.name() + " has no effect yet: this release has no " + what);
                 case FeatureStatus.Unneeded(var why) -> notices.add("-" + flag.name() + " has no effect: " + why);
                 case FeatureStatus.Refused(var what) -> throw new StartException(
-                        "-" + flag.name() + " is set, but this release has no " + what + "; it does not start without it");
+                        "-" + flag.name() + " is set, but this release has no " + what + "; refusing to start without it");
             }
         }
         return notices;

@@ -38,16 +38,16 @@ public final class AutocompleteCommand implements Command {
 
     @Override
     public String summary() {
-        return "shell completion";
+        return "print or install shell completion";
     }
 
     @Override
     public String description() {
         return """
-                Prints a script by which bash, zsh or fish completes commands and flags: weed autocomplete bash. With install,
-                or nothing, it is put where your shell ($SHELL) looks for it; weed autocomplete.uninstall takes it away.
+                Prints a completion script for bash, zsh or fish, for example: weed autocomplete bash. With install or
+                no argument, installs the script for your shell ($SHELL); weed autocomplete.uninstall removes it.
 
-                Commands and flags stand in the script itself: run this again after a new release.""";
+                Commands and flags are embedded in the script, so run this again after an upgrade.""";
     }
 
     @Override
@@ -70,14 +70,14 @@ public final class AutocompleteCommand implements Command {
         ToolRun tool = new ToolRun(invocation, name());
         return tool.run(() -> {
             List<String> arguments = invocation.arguments();
-            if (arguments.size() > 1) throw new WrongArgumentsException("expected one of bash, zsh, fish and install");
+            if (arguments.size() > 1) throw new WrongArgumentsException("expected one of bash, zsh, fish or install");
             String action = arguments.isEmpty() ? INSTALL : arguments.getFirst();
             if (action.equals(INSTALL)) {
                 install(invocation, tool);
                 return true;
             }
             CompletionShell shell = CompletionShell.named(action).orElseThrow(() -> new WrongArgumentsException(
-                    "there is no script for \"" + action + "\"; expected one of bash, zsh, fish and install"));
+                    "no completion script for \"" + action + "\"; expected one of bash, zsh, fish or install"));
             invocation.context().out().print(script(shell));
             return true;
         });
@@ -90,13 +90,12 @@ public final class AutocompleteCommand implements Command {
     private void install(Invocation invocation, ToolRun tool) throws IOException {
         String program = invocation.context().environment().getOrDefault("SHELL", "");
         CompletionShell shell = CompletionShell.named(program).orElseThrow(() -> new IOException(
-                "there is no script for your shell (SHELL is \"" + program
-                        + "\"); print one with: weed autocomplete bash, or zsh, or fish"));
+                "no completion script for your shell (SHELL is \"" + program + "\"); print one with weed autocomplete bash, zsh or fish"));
         Path home = invocation.context().home()
-                .orElseThrow(() -> new IOException("your home directory is not known; print the script and install it yourself"));
+                .orElseThrow(() -> new IOException("cannot determine your home directory; print the script and install it manually"));
         Path file = shell.file(home);
         if (Files.exists(file) && !Files.readString(file).contains(CompletionShell.MARK)) {
-            throw new IOException(file + " is there already and is not from here; move it away first");
+            throw new IOException(file + " already exists and was not created by this command; move it first");
         }
         Files.createDirectories(file.getParent());
         Files.writeString(file, script(shell));

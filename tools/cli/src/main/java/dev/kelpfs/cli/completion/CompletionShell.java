@@ -46,7 +46,7 @@ enum CompletionShell {
         }
     },
     ZSH("zsh", ".zsh/completions/_weed",
-            "put fpath=(~/.zsh/completions $fpath) in front of compinit in ~/.zshrc, then open a new shell") {
+            "add fpath=(~/.zsh/completions $fpath) before compinit in ~/.zshrc, then open a new shell") {
         @Override
         String script(CompletionWords words) {
             StringBuilder cases = new StringBuilder();

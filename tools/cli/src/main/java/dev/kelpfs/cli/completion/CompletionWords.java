@@ -24,7 +24,7 @@ record CompletionWords(List<Word> globalFlags, List<Entry> commands) {
         for (Command command : commands) {
             if (command.isBuilt()) entries.add(new Entry(command.name(), command.summary(), words(command.flags().flags())));
         }
-        entries.add(new Entry("help", "this list, or the page of one command", List.of()));
+        entries.add(new Entry("help", "list commands, or show help for one command", List.of()));
         return new CompletionWords(words(globalFlags), List.copyOf(entries));
     }
 

@@ -30,7 +30,7 @@ public final class UninstallCommand implements Command {
 
     @Override
     public String description() {
-        return "Removes the scripts that weed autocomplete has installed for bash, zsh and fish; those of others stay.";
+        return "Removes the bash, zsh and fish scripts installed by weed autocomplete. Other scripts are left" + " alone.";
     }
 
     @Override
@@ -47,7 +47,7 @@ public final class UninstallCommand implements Command {
     public ExitCode run(Invocation invocation) throws StartException {
         ToolRun tool = new ToolRun(invocation, name());
         return tool.run(() -> {
-            Path home = invocation.context().home().orElseThrow(() -> new IOException("your home directory is not known"));
+            Path home = invocation.context().home().orElseThrow(() -> new IOException("cannot determine your home directory"));
             boolean any = false;
             for (CompletionShell shell : CompletionShell.values()) {
                 Path file = shell.file(home);
@@ -56,7 +56,7 @@ public final class UninstallCommand implements Command {
                 tool.say("removed " + file);
                 any = true;
             }
-            if (!any) tool.say("there was none");
+            if (!any) tool.say("no completion script is installed");
             return true;
         });
     }

@@ -28,7 +28,7 @@ public final class ConfigurationFiles {
         return file -> {
             Optional<String> text = files.read(file);
             boolean isHere = Path.of(".").equals(file.getParent());
-            if (text.isPresent() && isHere) SharedPlaces.refuse(Path.of("."), "to use settings there, name it by -config_dir=.");
+            if (text.isPresent() && isHere) SharedPlaces.refuse(Path.of("."), "to load configuration from there, pass -config_dir=.");
             return text;
         };
     }

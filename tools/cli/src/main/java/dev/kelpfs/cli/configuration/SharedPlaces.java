@@ -13,6 +13,6 @@ public final class SharedPlaces {
     public static void refuse(Path place, String remedy) throws IOException {
         boolean hasPermissions = place.getFileSystem().supportedFileAttributeViews().contains("posix");
         if (!hasPermissions || !Files.getPosixFilePermissions(place).contains(PosixFilePermission.OTHERS_WRITE)) return;
-        throw new IOException("every user of this machine can write to " + place.toAbsolutePath().normalize() + "; " + remedy);
+        throw new IOException(place.toAbsolutePath().normalize() + " is world-writable; " + remedy);
     }
 }

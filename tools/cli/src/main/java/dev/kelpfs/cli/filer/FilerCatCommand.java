@@ -20,7 +20,7 @@ import java.util.function.UnaryOperator;
 /** {@code weed filer.cat}. Source: docs/protocol/command-line.md, Other commands. */
 public final class FilerCatCommand implements Command {
     private static final FlagTable FLAGS = FlagTable.of(List.of(
-            Flag.text("o", "", "write to this file; it appears when it is complete")));
+            Flag.text("o", "", "write to this file, which appears only once it is complete")));
 
     @Override
     public String name() {
@@ -34,12 +34,12 @@ public final class FilerCatCommand implements Command {
 
     @Override
     public String summary() {
-        return "print a file of a filer";
+        return "print a file from a filer";
     }
 
     @Override
     public String description() {
-        return "Prints the content of one file, read from the volume servers directly. Fails if there is no such file.";
+        return "Prints the content of one file, read directly from the volume servers. Fails if the file does not" + " exist.";
     }
 
     @Override
@@ -64,10 +64,10 @@ public final class FilerCatCommand implements Command {
     }
 
     private static boolean print(Invocation invocation, ToolRun tool) throws IOException, WrongArgumentsException {
-        if (invocation.arguments().size() != 1) throw new WrongArgumentsException("takes the address of one file");
+        if (invocation.arguments().size() != 1) throw new WrongArgumentsException("expected exactly one file URL");
         FilerUrl url = FilerUrl.parse(invocation.arguments().getFirst());
         try (FilerClient filer = url.connect(invocation, tool, UnaryOperator.identity())) {
-            Entry entry = filer.find(url.path()).orElseThrow(() -> new IOException("there is no file " + url.path()));
+            Entry entry = filer.find(url.path()).orElseThrow(() -> new IOException(url.path() + " does not exist"));
             if (entry.getIsDirectory()) throw new IOException(url.path() + " is a directory");
             try (InputStream in = filer.data().open(filer.withContent(url.path(), entry))) {
                 String target = invocation.flags().text("o");

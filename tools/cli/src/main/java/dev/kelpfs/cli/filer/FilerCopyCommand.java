@@ -23,17 +23,17 @@ public final class FilerCopyCommand implements Command {
     private static final int MAX_CHUNK_MEGABYTES = 64;
 
     private static final FlagTable FLAGS = FlagTable.of(List.of(
-            Flag.text("include", "", "only files whose name matches, such as *.jpg"),
+            Flag.text("include", "", "copy only files whose name matches this pattern, such as *.jpg"),
             Flag.toggle("check.size", false,
-            "leave out files that are there already with the same size, as after a run that was broken off"),
+            "skip files that already exist with the same size, for example to resume an interrupted run"),
             Flag.integer("c", 8, "number of files to copy in parallel"),
             Flag.toggle("verbose", false, "list each file"),
             ClusterFlags.COLLECTION, ClusterFlags.REPLICATION, ClusterFlags.DISK,
-            Flag.text("ttl", "", "time to live, such as 3d; empty for ever"),
-            Flag.integer("maxMB", 0, "size of the chunks of large files in MiB; 0 for that of the filer"),
-            Flag.integer("concurrentChunks", 8, "chunks of one file stored at the same time").later("choice of this number; it is 4"),
+            Flag.text("ttl", "", "TTL, such as 3d; empty for no expiry"),
+            Flag.integer("maxMB", 0, "chunk size for large files in MiB; 0 uses the filer's setting"),
+            Flag.integer("concurrentChunks", 8, "number of chunks per file to upload concurrently").later("setting for chunk concurrency; it is fixed at 4"),
             Flag.text("volumeServerAccess", "direct",
-                    "how data reaches the volume servers: direct, publicUrl, or filerProxy if only the filer can be reached")));
+                    "how to reach the volume servers: direct, publicUrl, or filerProxy if only the filer" + " is reachable")));
 
     @Override
     public String name() {
@@ -53,13 +53,13 @@ public final class FilerCopyCommand implements Command {
     @Override
     public String description() {
         return """
-                Copies files and directories with all below them into a directory of a filer. A directory keeps its own name there;
-                photos/. copies only the contents of photos. Files keep mode and time. Links are followed. A file appears only
-                when it is complete; after an interruption, run the command again with -check.size. Files that were half copied
-                when this program was killed leave data at the volume servers, which volume.fsck -reallyDeleteFromVolume in weed
-                shell finds and deletes.
+                Recursively copies files and directories into a filer directory. A directory is copied under its own
+                name; photos/. copies only the contents of photos. File modes and timestamps are preserved, and links
+                are followed. A file appears only once it is complete; after an interruption, run the command again
+                with -check.size. If the process is killed, partially copied files leave orphaned data on the volume
+                servers; delete it with volume.fsck -reallyDeleteFromVolume in weed shell.
 
-                The exit code is 0 if everything was copied, else 1; files that were not copied are listed.""";
+                Exits with 0 if everything was copied. Otherwise lists the files that were not, and exits with 1.""";
     }
 
     @Override
@@ -85,21 +85,20 @@ public final class FilerCopyCommand implements Command {
 
     private static boolean copy(Invocation invocation, ToolRun tool) throws IOException, WrongArgumentsException {
         List<String> arguments = invocation.arguments();
-        if (arguments.size() < 2) throw new WrongArgumentsException("takes files or directories, and the address of a directory last");
+        if (arguments.size() < 2) throw new WrongArgumentsException("expected one or more files or directories, followed by the target directory URL");
         FilerUrl target = FilerUrl.parse(arguments.getLast());
         if (!target.path().endsWith("/")) {
-            throw new WrongArgumentsException("the target is a directory, so its address ends with a slash: " + arguments.getLast() + "/");
+            throw new WrongArgumentsException("the target is a directory, so its URL must end with a slash: " + arguments.getLast() + "/");
         }
         long atOnce = invocation.flags().integer("c");
-        if (atOnce < 1 || atOnce > MAX_CONCURRENT) throw new WrongArgumentsException("-c must be 1 to " + MAX_CONCURRENT + ", got "
-                + atOnce);
+        if (atOnce < 1 || atOnce > MAX_CONCURRENT) throw new WrongArgumentsException("-c must be between 1 and " + MAX_CONCURRENT + ", got " + atOnce);
         Placement placement = ClusterFlags.placement(invocation).withTtl(ClusterFlags.ttl(invocation.flags().text("ttl")));
         if (placement.ttl().duration().toSeconds() > Integer.MAX_VALUE) {
-            throw new WrongArgumentsException("-ttl is at most 68 years, got " + placement.ttl() + "; without it, files are kept for ever");
+            throw new WrongArgumentsException("-ttl must be at most 68 years, got " + placement.ttl() + "; omit it to keep files indefinitely");
         }
         long chunkMegabytes = invocation.flags().integer("maxMB");
         if (chunkMegabytes < 0 || chunkMegabytes > MAX_CHUNK_MEGABYTES) {
-            throw new WrongArgumentsException("-maxMB must be 0 to " + MAX_CHUNK_MEGABYTES + ", got " + chunkMegabytes);
+            throw new WrongArgumentsException("-maxMB must be between 0 and " + MAX_CHUNK_MEGABYTES + ", got " + chunkMegabytes);
         }
         DataAccess access = access(invocation.flags().text("volumeServerAccess"));
         List<Path> sources = arguments.subList(0, arguments.size() - 1).stream().map(Path::of).toList();

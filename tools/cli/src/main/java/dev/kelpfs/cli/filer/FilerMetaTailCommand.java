@@ -35,13 +35,13 @@ public final class FilerMetaTailCommand implements Command {
     private static final Duration RECONNECT_AFTER = Duration.ofSeconds(1);
 
     private static final FlagTable FLAGS = FlagTable.of(List.of(
-            Flag.text("filer", "localhost:8888", "address of the filer"),
-            Flag.text("pathPrefix", "/", "only changes of paths that begin so"),
-            Flag.duration("timeAgo", "0", "begin with changes of this age; 0 for changes from now on"),
-            Flag.duration("untilTimeAgo", "0", "end with changes of this age; 0 to go on until it is stopped"),
-            Flag.text("pattern", "", "only names that match, such as *.jpg; with a slash in it, only such paths"),
-            Flag.text("es", "", "Elasticsearch servers to index the entries").later("indexing by Elasticsearch"),
-            Flag.text("es.index", "seaweedfs", "name of that index").later("indexing by Elasticsearch")));
+            Flag.text("filer", "localhost:8888", "filer address"),
+            Flag.text("pathPrefix", "/", "show only changes to paths with this prefix"),
+            Flag.duration("timeAgo", "0", "start this long ago; 0 starts now"),
+            Flag.duration("untilTimeAgo", "0", "stop at changes from this long ago; 0 follows until interrupted"),
+            Flag.text("pattern", "", "show only names that match this pattern, such as *.jpg;" + " a pattern with a slash matches full paths"),
+            Flag.text("es", "", "Elasticsearch servers in which to index the entries").later("Elasticsearch indexing"),
+            Flag.text("es.index", "seaweedfs", "Elasticsearch index name").later("Elasticsearch indexing")));
 
     @Override
     public String name() {
@@ -55,14 +55,14 @@ public final class FilerMetaTailCommand implements Command {
 
     @Override
     public String summary() {
-        return "watch changes of a filer's names";
+        return "follow a filer's metadata changes";
     }
 
     @Override
     public String description() {
         return """
-                Prints each change as JSON: the entry before and after it, and its time. If the connection is lost, it goes on after the
-                last change that was printed.""";
+                Prints each change as JSON, with the old entry, the new entry and the timestamp. If the connection is
+                lost, resumes after the last change printed.""";
     }
 
     @Override
@@ -135,7 +135,7 @@ public final class FilerMetaTailCommand implements Command {
                         || matches(matcher, isPath, parent.isEmpty() ? change.getDirectory() : parent, to);
             };
         } catch (PatternSyntaxException wrong) {
-            throw new WrongArgumentsException("-pattern is no pattern such as *.jpg: " + wrong.getMessage());
+            throw new WrongArgumentsException("-pattern is not a valid glob such as *.jpg: " + wrong.getMessage());
         }
     }
 

@@ -37,8 +37,7 @@ record FilerUrl(ServerAddress filer, String path) {
     }
 
     private static WrongArgumentsException wrong(String text) {
-        return new WrongArgumentsException("expected the address of a path on a filer, such as http://localhost:8888/pictures/, got \""
-                + text + "\"");
+        return new WrongArgumentsException("expected a filer URL such as http://localhost:8888/pictures/, got \"" + text + "\"");
     }
 
     /** @param options for this filer */

@@ -29,8 +29,8 @@ import java.util.List;
 /** {@code weed s3.rewrap}, which only Kelp has. */
 public final class S3RewrapCommand implements Command {
     private static final FlagTable FLAGS = FlagTable.of(List.of(
-            Flag.text("filer", "localhost:8888", "address of the filer"),
-            Flag.text("bucket", "", "only the objects of this bucket; empty for all")));
+            Flag.text("filer", "localhost:8888", "filer address"),
+            Flag.text("bucket", "", "rewrap only objects in this bucket; empty for all buckets")));
 
     @Override
     public String name() {
@@ -44,18 +44,20 @@ public final class S3RewrapCommand implements Command {
 
     @Override
     public String summary() {
-        return "encrypt the keys of objects by the latest key of a key management service";
+        return "re-encrypt object data keys with the latest KMS key version";
     }
 
     @Override
     public String description() {
         return """
-                After a key was rotated at OpenBao or Vault, old objects still need its old version. This has the service encrypt their
-                keys by the new one; their data stays as it is, and can be read meanwhile. The service and how it knows this program are in
-                security.toml, in [kms.providers].
+                After a key is rotated in OpenBao or Vault, existing objects still depend on the old key version. This
+                command has the KMS re-encrypt their data keys with the new version. Object data is not rewritten and
+                stays readable. The KMS and its credentials are configured in
+                security.toml, under [kms.providers].
 
-                What cannot be changed is named, and the exit code is 1. It can be run again at any time. Gateways may use the old version
-                for five minutes more, and for uploads that began before. When a later run finds none, give it up
+                Objects that cannot be rewrapped are listed, and the exit code is 1. The command is safe to rerun.
+                Gateways may keep using the old version for five more minutes, and for uploads already in progress.
+                Once a later run finds no objects with the old version, retire that version
                 (min_decryption_version).""";
     }
 
@@ -84,7 +86,7 @@ public final class S3RewrapCommand implements Command {
         try {
             tls = ClusterAccess.tls(invocation, tool::say);
             settings = KmsSettings.of(ConfigurationFiles.of(invocation).load(List.of("security")), invocation.context().files())
-                    .orElseThrow(() -> new WrongArgumentsException("security.toml names no service in [kms.providers]"));
+                    .orElseThrow(() -> new WrongArgumentsException("no KMS is configured under [kms.providers] in security.toml"));
         } catch (ConfigurationException wrong) {
             throw new IOException(wrong.getMessage(), wrong);
         }
@@ -93,22 +95,21 @@ public final class S3RewrapCommand implements Command {
             String bucket = invocation.flags().text("bucket");
             EntryPath directory = bucket.isEmpty() ? files.buckets() : bucket(files, bucket);
             Rewrapping run = new Rewrapping(
-                    new S3FileTree(files), service, (path, problem) -> tool.say(path + " keeps its old key: " + problem));
-            try (Progress _ = invocation.progress("changing keys", "")) {
+                    new S3FileTree(files), service, (path, problem) -> tool.say("failed to rewrap " + path + ": " + problem));
+            try (Progress _ = invocation.progress("rewrapping keys", "")) {
                 run.run(directory);
             }
-            invocation.context().out().println(run.changed() + " of " + run.objects() + " objects with keys of " + settings.address()
-                    + " had an old version" + (run.failed() > 0 ? ", " + run.failed() + " could not be changed" : ""));
+            invocation.context().out().println(run.changed() + " of " + run.objects() + " objects with keys from " + settings.address() + " used an old key version" + (run.failed() > 0 ? ", " + run.failed() + " failed to rewrap" : ""));
             return run.failed() == 0;
         } catch (S3Exception away) {
-            throw new IOException(away.reason() + " What is done stays; run it again", away);
+            throw new IOException(away.reason() + " Completed work is kept; run the command again", away);
         }
     }
 
     private static EntryPath bucket(RemoteFileTree files, String name) throws IOException, WrongArgumentsException {
-        if (name.contains("/") || name.startsWith(".")) throw new WrongArgumentsException("-bucket is the name of a bucket, got " + name);
+        if (name.contains("/") || name.startsWith(".")) throw new WrongArgumentsException("-bucket must be a bucket name, got " + name);
         EntryPath path = files.buckets().child(name);
-        if (files.find(path).isEmpty()) throw new IOException("there is no bucket " + name);
+        if (files.find(path).isEmpty()) throw new IOException("bucket " + name + " does not exist");
         return path;
     }
 }

@@ -63,7 +63,7 @@ final class TreeCopy {
         try {
             this.included = FileSystems.getDefault().getPathMatcher("glob:" + (pattern.isEmpty() ? "*" : pattern));
         } catch (PatternSyntaxException wrong) {
-            throw new WrongArgumentsException("-include is no pattern such as *.jpg: " + wrong.getMessage());
+            throw new WrongArgumentsException("-include is not a valid glob such as *.jpg: " + wrong.getMessage());
         }
     }
 
@@ -74,12 +74,12 @@ final class TreeCopy {
             Thread counting = Thread.ofVirtual().start(() -> count(sources, progress));
             for (Path source : sources) {
                 if (Files.exists(source)) walk(source, target, threads, progress);
-                else report(source, new IOException("there is no such file or directory"));
+                else report(source, new IOException("no such file or directory"));
             }
             free.acquireUninterruptibly(atOnce);
             counting.interrupt();
         }
-        String left = skipped.get() == 0 ? "" : ", " + skipped + " were there already";
+        String left = skipped.get() == 0 ? "" : ", skipped " + skipped + " existing";
         tool.say("copied " + copied + " files" + left + (failed.get() == 0 ? "" : ", " + failed + " failed"));
         return failed.get() == 0;
     }
@@ -121,7 +121,7 @@ final class TreeCopy {
                 String relative = base.relativize(file).toString();
                 // Java reads other bytes as this character, so that two files would get the same name.
                 if (relative.indexOf(NOT_DECODED) >= 0) {
-                    throw new IOException("its name has bytes that are no text in this locale (LC_ALL=C.UTF-8 reads UTF-8); rename it");
+                    throw new IOException("its name is not valid in the current locale (use LC_ALL=C.UTF-8 for UTF-8); rename it");
                 }
                 return target + relative.replace(file.getFileSystem().getSeparator(), "/");
             }
@@ -143,7 +143,7 @@ final class TreeCopy {
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
                 if (!included.matches(file.getFileName())) return FileVisitResult.CONTINUE;
                 if (!attributes.isRegularFile()) {
-                    report(file, new IOException("it is no file, but " + (attributes.isSymbolicLink() ? "a link to nothing" : "a pipe, "
+                    report(file, new IOException("not a regular file but " + (attributes.isSymbolicLink() ? "a dangling symlink" : "a pipe, "
                             + "socket or device")));
                     return FileVisitResult.CONTINUE;
                 }
@@ -218,6 +218,6 @@ final class TreeCopy {
 
     private void report(Path file, IOException reason) {
         failed.incrementAndGet();
-        tool.say(file + " was not copied: " + IoErrorText.of(reason));
+        tool.say("failed to copy " + file + ": " + IoErrorText.of(reason));
     }
 }

@@ -27,8 +27,8 @@ import java.util.Set;
 public final class DownloadCommand implements Command {
     private static final FlagTable FLAGS = FlagTable.of(List.of(
             ClusterFlags.MASTER,
-            Flag.text("server", "", "old name of -master"),
-            Flag.text("dir", ".", "directory for the files; created if it is missing")));
+            Flag.text("server", "", "deprecated alias for -master"),
+            Flag.text("dir", ".", "output directory; created if missing")));
 
     @Override
     public String name() {
@@ -42,18 +42,17 @@ public final class DownloadCommand implements Command {
 
     @Override
     public String summary() {
-        return "fetch files by file id";
+        return "download files by file id";
     }
 
     @Override
     public String description() {
         return """
-                Fetches files by their ids and saves each under the name it was stored with, else under its id. A file of
-                that name is replaced, but only when the new one has come whole; two files of one call that have the same
-                name do not replace each other: the second gets its id in front.
+                Downloads files by id and saves each under its stored name, or under its id if it has none. An existing
+                file is replaced only once the download is complete. If two files in one run have the same name, the
+                second is prefixed with its id.
 
-                Prints nothing for what was fetched, and a line for each file that was not. Ends with 0 if all were fetched,
-                else with 1.""";
+                Prints a line only for each file that fails. Exits with 0 if all files were downloaded, and 1 otherwise.""";
     }
 
     @Override
@@ -80,7 +79,7 @@ public final class DownloadCommand implements Command {
     private static boolean download(Invocation invocation, ToolRun tool) throws IOException, WrongArgumentsException {
         FlagValues flags = invocation.flags();
         if (invocation.arguments().isEmpty()) {
-            tool.say("nothing to do: name the ids of files, such as 3,01637037d6");
+            tool.say("nothing to do; specify file ids such as 3,01637037d6");
             return true;
         }
         boolean oldName = flags.isGiven("server") && !flags.isGiven("master");
@@ -106,10 +105,10 @@ public final class DownloadCommand implements Command {
             throws IOException {
         FileId id = FileId.parse(text);
         try (FileContent content = kelp.get(id).orElseThrow(() -> new KelpException(
-                "there is no such file; it was deleted or has expired, or the id is not exactly the one it was stored under"))) {
+                "file not found; it was deleted or has expired, or the id does not exactly match the one" + " it was stored under"))) {
             Path target = target(directory, id, content.info().name(), written);
             long total = content.bytes().orElse(0);
-            try (Progress progress = invocation.progress("fetching " + id, "").of(0, total)) {
+            try (Progress progress = invocation.progress("downloading " + id, "").of(0, total)) {
                 DownloadedFile.write(content, target, progress::reached);
             }
         }

@@ -22,12 +22,12 @@ final class FileSelection {
      * @param include pattern for the name of a file; empty for all
      */
     static List<Path> below(Path directory, String include) throws IOException, WrongArgumentsException {
-        if (!Files.isDirectory(directory)) throw new IOException("-dir=" + directory + " is no directory");
+        if (!Files.isDirectory(directory)) throw new IOException("-dir=" + directory + " is not a directory");
         PathMatcher namePattern;
         try {
             namePattern = FileSystems.getDefault().getPathMatcher("glob:" + (include.isEmpty() ? "*" : include));
         } catch (PatternSyntaxException wrong) {
-            throw new WrongArgumentsException("-include is no pattern such as *.jpg: " + wrong.getMessage());
+            throw new WrongArgumentsException("-include is not a valid glob such as *.jpg: " + wrong.getMessage());
         }
         try (Stream<Path> paths = Files.walk(directory)) {
             return paths.filter(file -> !Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS))

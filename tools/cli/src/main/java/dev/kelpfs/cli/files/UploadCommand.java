@@ -42,13 +42,13 @@ public final class UploadCommand implements Command {
             ClusterFlags.COLLECTION,
             ClusterFlags.REPLICATION,
             ClusterFlags.DISK,
-            Flag.text("dir", "", "store all files below this directory"),
-            Flag.text("include", "", "with -dir: only files whose name matches, as in *.jpg"),
-            Flag.text("dataCenter", "", "data center that the files go to"),
-            Flag.text("ttl", "", "time to live: a count and one of m h d w M y, as in 7d"),
-            Flag.integer("maxMB", 4, "a larger file is stored in chunks of this many MB; 0 stores every file in one piece"),
-            Flag.toggle("usePublicUrl", false, "reach volume servers by their public addresses"),
-            Flag.toggle("debug", false, "serve profiles of the running process").later("profiling port")));
+            Flag.text("dir", "", "upload all files under this directory"),
+            Flag.text("include", "", "with -dir, upload only files whose name matches this pattern, such as *.jpg"),
+            Flag.text("dataCenter", "", "data center in which to store the files"),
+            Flag.text("ttl", "", "TTL: a number followed by one of m h d w M y, such as 7d"),
+            Flag.integer("maxMB", 4, "split larger files into chunks of this many MB; 0 disables chunking"),
+            Flag.toggle("usePublicUrl", false, "connect to volume servers by their public URLs"),
+            Flag.toggle("debug", false, "serve runtime profiling data").later("profiling port")));
 
     @Override
     public String name() {
@@ -62,19 +62,19 @@ public final class UploadCommand implements Command {
 
     @Override
     public String summary() {
-        return "store files";
+        return "upload files";
     }
 
     @Override
     public String description() {
         return """
-                Stores the named files, or all below -dir, and prints one JSON array with the id and the URL of each: a line
-                for all named files, or a line for each file of a directory. A single - stores what is piped in.
+                Uploads the given files, or all files under -dir, and prints their ids and URLs as JSON arrays: one line
+                for all files given as arguments, or one line per file with -dir. A single - uploads standard input.
 
-                Files above -maxMB are stored in chunks; volume servers put them together on reads. A file that a server
-                fails to take gets another id on another server; what is piped in cannot be sent twice and fails then.
+                Files larger than -maxMB are stored in chunks, which volume servers reassemble on read. If a server
+                fails, the upload is retried with a new id on another server; standard input cannot be retried.
 
-                Ends with 0 if everything was stored, else with 1; a file that was not has an "error" in its line.""";
+                Exits with 0 if everything was uploaded, and 1 otherwise. A failed file has an "error" field.""";
     }
 
     @Override
@@ -102,7 +102,7 @@ public final class UploadCommand implements Command {
         FlagValues flags = invocation.flags();
         String directory = flags.text("dir");
         List<String> named = invocation.arguments();
-        if (directory.isEmpty() == named.isEmpty()) throw new WrongArgumentsException("name files to store, or give -dir");
+        if (directory.isEmpty() == named.isEmpty()) throw new WrongArgumentsException("specify either files to upload or -dir");
         Placement placement = ClusterFlags.placement(invocation)
                 .withTtl(ClusterFlags.ttl(flags.text("ttl"))).inDataCenter(flags.text("dataCenter"));
         List<Path> found = directory.isEmpty() ? List.of() : FileSelection.below(LocalPath.of(directory), flags.text("include"));
@@ -139,7 +139,7 @@ public final class UploadCommand implements Command {
         }
 
         boolean directory(List<Path> files, Path directory) throws IOException {
-            if (files.isEmpty()) tool.say("there is no file to store; check -dir and -include");
+            if (files.isEmpty()) tool.say("no files to upload; check -dir and -include");
             boolean all = true;
             try (Progress progress = progress(files)) {
                 for (Path file : files) {
@@ -162,12 +162,12 @@ public final class UploadCommand implements Command {
 
         /** @param other something in the directory that is no plain file */
         private UploadResult refused(Path other) {
-            return refused(other, Files.isDirectory(other) ? "it is a link to a directory; give that as -dir, too"
-                    : Files.exists(other) ? "it is a pipe, socket or device" : "it is a link to nothing");
+            return refused(other, Files.isDirectory(other) ? "symlink to a directory; upload it separately with -dir"
+                    : Files.exists(other) ? "not a regular file but a pipe, socket or device" : "dangling symlink");
         }
 
         private UploadResult refused(Path other, String reason) {
-            tool.say(other + " was not stored: " + reason);
+            tool.say("failed to upload " + other + ": " + reason);
             return UploadResult.failed(String.valueOf(other.getFileName()), reason);
         }
 
@@ -180,7 +180,7 @@ public final class UploadCommand implements Command {
                 progress.add(1, 0);
                 return result;
             } catch (KelpException failed) {
-                tool.say(name + " was not stored: " + failed.getMessage());
+                tool.say("failed to upload " + name + ": " + failed.getMessage());
                 return UploadResult.failed(shown, String.valueOf(failed.getMessage()));
             }
         }
@@ -203,14 +203,14 @@ public final class UploadCommand implements Command {
             try {
                 kelp.delete(assignment.id());
             } catch (KelpException unreachable) {
-                LOG.debug("{} may have been stored in part: {}", assignment.id(), unreachable.getMessage());
+                LOG.debug("{} may have been partially stored: {}", assignment.id(), unreachable.getMessage());
             }
         }
 
         private Progress progress(List<Path> files) {
             long total = 0;
             for (Path file : files) total += Files.isRegularFile(file) ? file.toFile().length() : 0;
-            return invocation.progress("storing", "files").of(files.size(), total);
+            return invocation.progress("uploading", "files").of(files.size(), total);
         }
 
         private void print(List<UploadResult> results) {

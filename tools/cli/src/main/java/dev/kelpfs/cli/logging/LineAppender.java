@@ -58,7 +58,7 @@ final class LineAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
             return true;
         } catch (IOException failed) {
             filesFailed = true;
-            err.println("cannot write log files, from now on lines go to stderr only: " + failed.getMessage());
+            err.println("failed to write log files; logging only to stderr from now on: " + failed.getMessage());
             return false;
         }
     }

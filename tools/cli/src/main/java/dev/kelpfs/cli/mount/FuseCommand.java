@@ -21,7 +21,7 @@ import java.util.Set;
 /** {@code weed fuse}, as {@code mount(8)} and {@code fstab} call it. Source: docs/mount.md, At the start of the machine. */
 public final class FuseCommand implements Command {
     private static final FlagTable FLAGS = FlagTable.of(List.of(
-            Flag.text("o", "", "flags of weed mount, comma separated: filer=…,filer.path=…")));
+            Flag.text("o", "", "comma-separated weed mount flags: filer=…,filer.path=…")));
     /** What mount(8) adds, and what always holds. */
     private static final Set<String> WITHOUT_EFFECT = Set.of(
             "rw", "dev", "nodev", "suid", "nosuid", "exec", "noexec", "auto", "noauto", "user", "nouser", "users", "_netdev", "nofail",
@@ -41,14 +41,14 @@ public final class FuseCommand implements Command {
 
     @Override
     public String summary() {
-        return "mount for mount(8) and fstab";
+        return "mount helper for mount(8) and fstab";
     }
 
     @Override
     public String description() {
         return """
-                Mounts a filer as weed mount does, and returns when the directory is ready. The mount goes on by itself until the directory
-                is unmounted.""";
+                Mounts a filer like weed mount, but returns once the directory is ready. The mount keeps running in the
+                background until the directory is unmounted.""";
     }
 
     @Override
@@ -77,7 +77,7 @@ public final class FuseCommand implements Command {
             arguments.remove(at);
         }
         if (arguments.isEmpty()) {
-            throw new WrongArgumentsException("the directory is missing, as in weed fuse /mnt/kelp -o filer=localhost:8888");
+            throw new WrongArgumentsException("missing mount point; for example: weed fuse /mnt/kelp -o filer=localhost:8888");
         }
         List<String> command = new ArrayList<>(self());
         command.addAll(List.of("mount", "-dir=" + arguments.getLast()));
@@ -109,7 +109,7 @@ public final class FuseCommand implements Command {
         // Java tells of the arguments only if they are short.
         List<String> words = List.of(Files.readString(Path.of("/proc/self/cmdline")).split("\0"));
         int name = words.indexOf("fuse");
-        if (name < 1) throw new IOException("the system does not tell how this program was started; use weed mount");
+        if (name < 1) throw new IOException("cannot determine how this process was launched; use weed mount");
         return words.subList(0, name);
     }
 

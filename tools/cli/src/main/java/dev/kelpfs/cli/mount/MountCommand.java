@@ -45,9 +45,9 @@ public final class MountCommand implements Command {
     @Override
     public String description() {
         return """
-                Shows the files of a filer in a local directory, for all programs, until it is stopped or the directory is unmounted.
-                Others see a new file at once, and what was written to it when it is closed or synced. It needs Linux and the kernel
-                module fuse, and either root or the program fusermount3 (package fuse3).""";
+                Mounts a filer on a local directory until the command is stopped or the directory is unmounted.
+                Other clients see a new file immediately, and its data once it is closed or synced. Requires Linux with
+                the fuse kernel module, and either root or fusermount3 (package fuse3).""";
     }
 
     @Override
@@ -101,7 +101,7 @@ public final class MountCommand implements Command {
         Mount.freeDeadMount(directory.toString());
         if (flags.isOn("dirAutoCreate")) Files.createDirectories(directory);
         if (Files.isDirectory(directory)) return directory;
-        throw new WrongArgumentsException("-dir: " + directory + " is no directory; make it, or add -dirAutoCreate");
+        throw new WrongArgumentsException("-dir: " + directory + " is not a directory; create it, or add -dirAutoCreate");
     }
 
     private static FilerClient connect(Invocation invocation, ToolRun tool) throws IOException, WrongArgumentsException {

@@ -27,65 +27,65 @@ final class MountFlags {
     private static final int USUAL_SHARE = 8;
     private static final int PERMISSIONS = 0777;
     private static final String PROFILING = "profiling; use jcmd and Flight Recorder";
-    private static final String PEERS = "sharing of data between mounts";
+    private static final String PEERS = "peer-to-peer data sharing between mounts";
     private static final String RDMA = "RDMA";
 
     static final FlagTable TABLE = FlagTable.of(List.of(
-            Flag.text("filer", "localhost:8888", "addresses of filers that share their names, comma separated"),
-            Flag.text("filer.path", "/", "directory of the filer to mount; made if it is missing"),
-            Flag.text("dir", ".", "local directory to mount it at"),
-            Flag.toggle("dirAutoCreate", false, "make the local directory if it is missing"),
-            Flag.text("collection", "", "collection of new data; empty for the rules of the filer"),
-            Flag.text("replication", "", "copies of new data, such as 001; empty for the rules of the filer"),
-            Flag.text("disk", "", "kind of disk for new data; empty for the rules of the filer"),
-            Flag.text("dataCenter", "", "prefer volume servers there for new data"),
-            Flag.integer("ttl", 0, "seconds after which new data expires; 0 for never"),
-            Flag.integer("chunkSizeLimitMB", 2, "most MiB of a file that are stored as one piece"),
-            Flag.toggle("allowOthers", true, "let other users than the caller see the files"),
-            Flag.toggle("readOnly", false, "refuse all changes"),
-            Flag.text("umask", "022", "permissions that the mounted directory lacks if it is made, in octal"),
-            Flag.text("map.uid", "", "users with other numbers at the filer: local:filer, comma separated"),
-            Flag.text("map.gid", "", "the same for groups"),
-            Flag.toggle("includeSystemEntries", false, "list the filer's own directories, /topics and /etc"),
-            Flag.text("volumeServerAccess", "direct", "how data is reached: direct, publicUrl or filerProxy"),
-            Flag.toggle("dlm", false, "locks that hold in several mounts; always so"),
+            Flag.text("filer", "localhost:8888", "comma-separated addresses of filers that share a namespace"),
+            Flag.text("filer.path", "/", "filer directory to mount; created if missing"),
+            Flag.text("dir", ".", "local mount point"),
+            Flag.toggle("dirAutoCreate", false, "create the mount point if it is missing"),
+            Flag.text("collection", "", "collection for new data; empty uses the filer's rules"),
+            Flag.text("replication", "", "replication for new data, such as 001; empty uses the filer's rules"),
+            Flag.text("disk", "", "disk type for new data; empty uses the filer's rules"),
+            Flag.text("dataCenter", "", "preferred data center for new data"),
+            Flag.integer("ttl", 0, "TTL for new data in seconds; 0 for no expiry"),
+            Flag.integer("chunkSizeLimitMB", 2, "maximum chunk size in MiB"),
+            Flag.toggle("allowOthers", true, "allow other users to access the mount"),
+            Flag.toggle("readOnly", false, "mount read-only"),
+            Flag.text("umask", "022", "octal umask for the mounted directory, if it is created"),
+            Flag.text("map.uid", "", "uid mappings as comma-separated local:filer pairs"),
+            Flag.text("map.gid", "", "gid mappings as comma-separated local:filer pairs"),
+            Flag.toggle("includeSystemEntries", false, "list the filer's system directories, /topics and /etc"),
+            Flag.text("volumeServerAccess", "direct", "how to reach the volume servers: direct, publicUrl or filerProxy"),
+            Flag.toggle("dlm", false, "distributed locks across mounts; always enabled"),
             Flag.toggle("defaultPermissions", true, "let the kernel check permissions"),
-            Flag.toggle("nonempty", false, "mount over a directory with files; always possible"),
-            Flag.toggle("autofs", false, "for automounters; no effect"),
-            Flag.integer("collectionQuotaMB", 0, "most MiB in the collection").refused("quota of a mount; set one with s3.bucket.quota"),
-            Flag.toggle("df.logical", false, "show sizes without copies").later("sizes without copies"),
-            Flag.integer("concurrentWriters", 128, "uploads at the same time").later("limit for uploads; each file has up to 5"),
-            Flag.integer("concurrentReaders", 128, "downloads at the same time").later("limit for downloads; memory limits them"),
-            Flag.text("cacheDir", "", "directory for data that was read").later("cache of data on disk; the kernel has one in memory"),
-            Flag.integer("cacheCapacityMB", 128, "size of that cache").later("cache of data on disk"),
-            Flag.text("cacheDirWrite", "", "directory for what the cluster cannot take; empty for ~/.cache/kelp"),
-            Flag.integer("writeBufferSizeMB", 0, "most MiB of written data that are kept in memory; 0 for an eighth of the heap"),
-            Flag.integer("cacheMetaTtlSec", 60, "seconds for which names are used without asking, while changes of others are followed"),
-            Flag.integer("cacheDirMaxEntries", 100_000, "largest directory that is cached").later("cache of directories"),
-            Flag.integer("dirIdleEvictSec", 600, "seconds until an unused directory is forgotten").later("cache of directories"),
-            Flag.toggle("disableXAttr", false, "refuse extended attributes").later("switch for extended attributes; they cost nothing"),
-            Flag.integer("metadataFlushSeconds", 120, "store what was written to open files")
-                    .later("storing before a file is closed or synced"),
-            Flag.duration("readRetryTime", "6s", "how long a read is tried"),
-            Flag.toggle("posix.dirNLink", false, "count sub-directories as links").later("link counts of directories"),
-            Flag.toggle("writebackCache", false, "close files before they are stored").refused("close before the data is stored"),
-            Flag.toggle("asyncDio", false, "direct access beside other requests; always so"),
-            Flag.toggle("cacheSymlink", false, "let the kernel remember symbolic links; always so"),
-            Flag.integer("fuse.maxBackground", 128, "requests of the kernel at the same time").later("limit for requests"),
-            Flag.integer("fuse.congestionThreshold", 0, "requests from which the kernel slows down").later("limit for requests"),
-            Flag.integer("windows.uid", 0, "only on Windows"), Flag.integer("windows.gid", 0, "only on Windows"),
-            Flag.toggle("sys.novncache", false, "only on macOS"),
+            Flag.toggle("nonempty", false, "allow mounting over a non-empty directory; always enabled"),
+            Flag.toggle("autofs", false, "for automounters; has no effect"),
+            Flag.integer("collectionQuotaMB", 0, "collection quota in MiB").refused("per-mount quota (use s3.bucket.quota instead)"),
+            Flag.toggle("df.logical", false, "report logical sizes, excluding replicas").later("logical size reporting"),
+            Flag.integer("concurrentWriters", 128, "maximum number of concurrent uploads").later("upload concurrency setting; each file uses up to 5"),
+            Flag.integer("concurrentReaders", 128, "maximum number of concurrent downloads").later("download concurrency setting; downloads are bounded by memory"),
+            Flag.text("cacheDir", "", "directory for the read cache").later("on-disk read cache; the kernel page cache is used instead"),
+            Flag.integer("cacheCapacityMB", 128, "read cache size in MiB").later("on-disk read cache"),
+            Flag.text("cacheDirWrite", "", "directory for writes that the cluster cannot accept; defaults to ~/.cache/kelp"),
+            Flag.integer("writeBufferSizeMB", 0, "maximum in-memory write buffer in MiB; 0 uses one eighth of the heap"),
+            Flag.integer("cacheMetaTtlSec", 60, "metadata cache TTL in seconds, while the mount is subscribed to remote changes"),
+            Flag.integer("cacheDirMaxEntries", 100_000, "maximum number of entries in a cached directory").later("directory cache"),
+            Flag.integer("dirIdleEvictSec", 600, "seconds after which an idle directory is evicted from the cache").later("directory cache"),
+            Flag.toggle("disableXAttr", false, "disable extended attributes").later("option to disable extended attributes; they add no overhead"),
+            Flag.integer("metadataFlushSeconds", 120, "interval in seconds for flushing writes to open files")
+                    .later("periodic flush before a file is closed or synced"),
+            Flag.duration("readRetryTime", "6s", "how long to retry a read"),
+            Flag.toggle("posix.dirNLink", false, "count subdirectories in a directory's link count").later("directory link counts"),
+            Flag.toggle("writebackCache", false, "return from close before the data is stored").refused("asynchronous close"),
+            Flag.toggle("asyncDio", false, "run direct I/O concurrently with other requests; always enabled"),
+            Flag.toggle("cacheSymlink", false, "let the kernel cache symlinks; always enabled"),
+            Flag.integer("fuse.maxBackground", 128, "maximum number of concurrent kernel requests").later("FUSE request limit"),
+            Flag.integer("fuse.congestionThreshold", 0, "number of pending requests at which the kernel throttles").later("FUSE request limit"),
+            Flag.integer("windows.uid", 0, "Windows only"), Flag.integer("windows.gid", 0, "Windows only"),
+            Flag.toggle("sys.novncache", false, "macOS only"),
             Flag.toggle("rdma.enabled", false, "RDMA").refused(RDMA), Flag.text("rdma.sidecar", "", "RDMA").later(RDMA),
             Flag.toggle("rdma.fallback", true, "RDMA"), Flag.toggle("rdma.readOnly", false, "RDMA").later(RDMA),
             Flag.integer("rdma.maxConcurrent", 64, "RDMA").later(RDMA), Flag.integer("rdma.timeoutMs", 5000, "RDMA").later(RDMA),
             Flag.toggle("peer.enable", false, "share data with other mounts").refused(PEERS),
-            Flag.text("peer.listen", ":18080", "port for other mounts").later(PEERS),
+            Flag.text("peer.listen", ":18080", "listen address for peer mounts").later(PEERS),
             Flag.text("peer.advertise", "", "address").later(PEERS),
-            Flag.text("peer.dataCenter", "", "place of this mount").later(PEERS),
-            Flag.text("peer.rack", "", "place of this mount").later(PEERS),
+            Flag.text("peer.dataCenter", "", "data center of this mount").later(PEERS),
+            Flag.text("peer.rack", "", "rack of this mount").later(PEERS),
             Flag.text("localSocket", "", "socket for mount.configure").later("mount.configure"),
             Flag.toggle("debug", false, "profiling").later(PROFILING), Flag.integer("debug.port", 6061, "profiling").later(PROFILING),
-            Flag.toggle("debug.fuse", false, "log each request").later("logging of requests; use strace"),
+            Flag.toggle("debug.fuse", false, "log every FUSE request").later("FUSE request logging; use strace"),
             Flag.text("cpuprofile", "", "profiling").later(PROFILING), Flag.text("memprofile", "", "profiling").later(PROFILING)));
 
     private MountFlags() {}
@@ -93,7 +93,7 @@ final class MountFlags {
     /** @param cache where it keeps what cannot be stored, unless a flag says otherwise */
     static MountOptions options(FlagValues flags, Path directory, Path cache) throws WrongArgumentsException {
         if (!flags.isOn("defaultPermissions")) {
-            throw new WrongArgumentsException("-defaultPermissions=false: the kernel checks permissions; nobody else does");
+            throw new WrongArgumentsException("-defaultPermissions=false is not supported: only the kernel checks permissions");
         }
         String path = FilerAccess.path(flags, "filer.path");
         if (path.length() > 1 && path.endsWith("/")) path = path.substring(0, path.length() - 1);
@@ -130,7 +130,7 @@ final class MountFlags {
                     .inDataCenter(flags.text("dataCenter"));
             return flags.text("disk").isEmpty() ? placement : placement.onDisk(flags.text("disk"));
         } catch (IllegalArgumentException wrong) {
-            throw new WrongArgumentsException("where new data is stored: " + wrong.getMessage());
+            throw new WrongArgumentsException("invalid placement for new data: " + wrong.getMessage());
         }
     }
 

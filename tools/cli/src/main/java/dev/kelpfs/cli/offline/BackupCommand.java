@@ -40,9 +40,9 @@ public final class BackupCommand implements Command {
 
     private static final FlagTable FLAGS = FlagTable.of(List.of(
             ClusterFlags.MASTER,
-            Flag.text("dir", ".", "directory for the copy; one that no volume server uses"),
+            Flag.text("dir", ".", "backup directory; must not be in use by a volume server"),
             VolumeFileFlags.COLLECTION,
-            Flag.integer("volumeId", -1, "id of the volume"),
+            Flag.integer("volumeId", -1, "volume id"),
             OutputForm.FLAG));
 
     @Override
@@ -57,17 +57,18 @@ public final class BackupCommand implements Command {
 
     @Override
     public String summary() {
-        return "copy a volume into a local directory, or bring the copy up to date";
+        return "back up a volume to a local directory, or update an existing backup";
     }
 
     @Override
     public String description() {
         return """
-                The first run copies the whole volume, later ones only what was stored or deleted since. After a vacuum of the volume
-                it is copied anew. The volume stays readable and writable. The copy consists of <volume>.dat and <volume>.idx, as a
-                volume server has them: weed export lists its files, and a volume server that is started on the directory serves it.
+                The first run copies the whole volume; later runs copy only new writes and deletes. After a vacuum, the
+                volume is copied in full again. It stays readable and writable throughout. The backup consists of
+                <volume>.dat and <volume>.idx in the volume server's format: weed export can list its files, and a
+                volume server started on the directory can serve it.
 
-                Ends with 0 if the copy is complete and was verified; else with 1, and the old copy is unchanged.""";
+                Exits with 0 if the backup is complete and verified. Otherwise keeps the old backup and exits with 1.""";
     }
 
     @Override
@@ -92,7 +93,7 @@ public final class BackupCommand implements Command {
         String collection = VolumeFileFlags.collection(invocation).text();
         Path directory = LocalPath.of(invocation.flags().text("dir"));
         Disk disk = invocation.context().disk().get();
-        if (!disk.isDirectory(directory)) throw new IOException("-dir=" + directory + " is no directory");
+        if (!disk.isDirectory(directory)) throw new IOException("-dir=" + directory + " is not a directory");
         ClientOptions cluster = ClusterFlags.options(invocation, tool, invocation.flags().text(ClusterFlags.MASTER.name()));
         StoreEnvironment environment = new StoreEnvironment(
                 disk, invocation.context().clock(), invocation.context().ticker(), invocation.context().random().get());
@@ -110,7 +111,7 @@ public final class BackupCommand implements Command {
                     last = failed;
                 }
             }
-            throw new IOException("no server has sent volume " + id, last);
+            throw new IOException("failed to copy volume " + id + " from any server", last);
         }
     }
 
@@ -134,7 +135,7 @@ public final class BackupCommand implements Command {
                 if (found.getLocationsCount() > 0) return found.getLocationsList().stream().map(BackupCommand::address).toList();
                 problem = found.getError().isEmpty() ? "no server has it" : found.getError();
             } catch (StatusRuntimeException failed) {
-                problem = master + " does not respond: " + GrpcStatusText.of(failed.getStatus());
+                problem = master + " did not respond: " + GrpcStatusText.of(failed.getStatus());
             }
         }
         throw new IOException("volume " + id + " was not found: " + problem);
@@ -146,8 +147,7 @@ public final class BackupCommand implements Command {
 
     private static String report(VolumeBackup.Result result, OutputForm form) {
         return switch (form) {
-            case TEXT -> result.location().dat() + ": " + result.files() + " files, " + result.datBytes() + " bytes, of which "
-                    + result.copiedBytes() + " were copied" + (result.complete() ? "" : " now");
+            case TEXT -> result.location().dat() + ": " + result.files() + " files, " + result.datBytes() + " bytes, " + result.copiedBytes() + " bytes copied" + (result.complete() ? "" : " (incremental)");
             case JSON -> JsonObject.of(json -> {
                 json.put("dat", result.location().dat().toString());
                 json.put("files", result.files());

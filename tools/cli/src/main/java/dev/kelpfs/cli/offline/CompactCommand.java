@@ -38,10 +38,10 @@ public final class CompactCommand implements Command {
     private static final Set<String> METHODS = Set.of("data", "index");
 
     private static final FlagTable FLAGS = FlagTable.of(Stream.concat(VolumeFileFlags.ONE.stream(), Stream.of(
-            Flag.text("method", "data", "data or index; both look up live records in the index and verify them in the data file"),
-            Flag.integer("preallocateMB", 0, "bytes to preallocate for the new data file"),
-            Flag.toggle("dropUnreadable", false, "leave live records out that cannot be read, instead of stopping; they are lost"),
-            Flag.toggle("commit", false, "replace the old files by the new ones"),
+            Flag.text("method", "data", "data or index; both find live records through the index and verify them in the data file"),
+            Flag.integer("preallocateMB", 0, "space to preallocate for the new data file, in MiB"),
+            Flag.toggle("dropUnreadable", false, "drop unreadable live records instead of aborting; their data is lost"),
+            Flag.toggle("commit", false, "replace the old files with the new ones"),
             OutputForm.FLAG)).toList());
 
     @Override
@@ -56,22 +56,22 @@ public final class CompactCommand implements Command {
 
     @Override
     public String summary() {
-        return "compact the files of one volume";
+        return "compact one volume offline";
     }
 
     @Override
     public String description() {
         return """
-                Writes the live files of a volume to new files beside the old ones, <volume>.cpd for the data and <volume>.cpx
-                for the index, and reads them back. With -commit they take the place of the old ones, so that a crash at any
-                moment leaves either; without it the volume stays as it is, and the next start of its server, or the next
-                compact, removes the new files. Stop the volume server first: the directory's lock is taken.
+                Copies a volume's live records to new files next to the old ones (<volume>.cpd for data, <volume>.cpx
+                for the index) and verifies them. With -commit they replace the old files atomically, so a crash leaves
+                either the old or the new ones. Without it the volume is unchanged, and the next server start or
+                compaction removes the new files. Stop the volume server first: this command locks the directory.
 
-                A live record that cannot be read stops the work and nothing is changed, and so does a whole record that is not
-                dead and that the index does not lead to (weed fix helps there). With -dropUnreadable it is left out, and each
-                one is named. If the index is damaged too, run weed fix first.
+                An unreadable live record aborts the compaction without changes, as does an intact, undeleted record
+                that is missing from the index (weed fix repairs that). With -dropUnreadable such records are dropped
+                and listed. If the index is also corrupt, run weed fix first.
 
-                Ends with 0 if the new files are complete, and in place with -commit; else with 1.""";
+                Exits with 0 if the new files are complete (and committed, with -commit), and 1 otherwise.""";
     }
 
     @Override
@@ -96,7 +96,7 @@ public final class CompactCommand implements Command {
         VolumeFiles files = VolumeFileFlags.one(invocation);
         try (OfflineDirectory locked = OfflineDirectory.lock(invocation.context(), files.dataDirectory())) {
             Volume volume = VolumeOpener.open(locked.context(), files)
-                    .orElseThrow(() -> new IOException(files.dat() + " is gone: it was an unfinished copy; copy it again"));
+                    .orElseThrow(() -> new IOException(files.dat() + " was an incomplete copy and has been removed; copy it again"));
             try {
                 return compact(invocation, tool, volume, options, form);
             } finally {
@@ -110,7 +110,7 @@ public final class CompactCommand implements Command {
         if (!METHODS.contains(method)) throw new WrongArgumentsException("-method must be data or index, got \"" + method + "\"");
         long preallocateMib = invocation.flags().integer("preallocateMB");
         if (preallocateMib < 0 || preallocateMib > MAX_PREALLOCATE_MIB) {
-            throw new WrongArgumentsException("-preallocateMB must be 0 to " + MAX_PREALLOCATE_MIB + ", got " + preallocateMib);
+            throw new WrongArgumentsException("-preallocateMB must be between 0 and " + MAX_PREALLOCATE_MIB + ", got " + preallocateMib);
         }
         CompactOptions options = CompactOptions.DEFAULT.preallocating(preallocateMib << BYTES_OF_MIB_SHIFT).includingMarkedReadOnly();
         return invocation.flags().isOn("dropUnreadable") ? options.droppingUnreadable() : options;
@@ -144,11 +144,11 @@ public final class CompactCommand implements Command {
         if (commit) {
             CommitResult outcome = vacuum.commit(volume);
             if (!(outcome instanceof CommitResult.Committed)) {
-                tool.say("the new files of " + volume + " could not be put in place, the old ones stay in use: " + failureReason(outcome));
+                tool.say("failed to commit the compacted files of " + volume + "; the old files remain in use: " + failureReason(outcome));
                 return false;
             }
         }
-        if (!commit && !vacuum.leave(volume)) throw new IOException("the new files of " + volume + " are gone");
+        if (!commit && !vacuum.leave(volume)) throw new IOException("the compacted files of " + volume + " are missing");
         dropped.forEach(detail -> tool.say("dropped: " + detail));
         invocation.context().out().println(report(volume, before, made, dropped, commit, form));
         return true;
@@ -156,27 +156,26 @@ public final class CompactCommand implements Command {
 
     private static String failureReason(Volume volume, CompactResult result) {
         return switch (result) {
-            case CompactResult.Compacted _ -> throw new IllegalArgumentException("it was compacted");
+            case CompactResult.Compacted _ -> throw new IllegalArgumentException("compaction succeeded");
             case CompactResult.Refused(var reason) -> volume.readOnly().has(ReadOnlyCause.DAMAGED)
-                    ? reason + "; weed fix makes the index anew, -dropUnreadable goes on without what cannot be read"
+                    ? reason + "; run weed fix to rebuild the index, or pass -dropUnreadable to skip unreadable" + " records"
                     : reason;
             case CompactResult.NoSpace(var detail) -> detail;
-            case CompactResult.Unreadable(var _, var detail) -> detail + ". Nothing is changed; restore the volume from another copy, or "
-                    + "give -dropUnreadable to go on without such records";
+            case CompactResult.Unreadable(var _, var detail) -> detail + ". Nothing was changed; restore the volume from another replica, or pass -dropUnreadable to" + " skip such records";
             case CompactResult.AlreadyRunning _, CompactResult.Cancelled _, CompactResult.Unmounted _ ->
-                "the work was ended by another process; nothing is changed";
+                "compaction was aborted by another process; nothing was changed";
         };
     }
 
     private static String failureReason(CommitResult result) {
         return switch (result) {
-            case CommitResult.Committed _ -> throw new IllegalArgumentException("it was committed");
+            case CommitResult.Committed _ -> throw new IllegalArgumentException("commit succeeded");
             case CommitResult.NothingCompacted(var detail) -> detail;
             case CommitResult.Refused(var reason) -> reason;
             case CommitResult.Outpaced(var detail) -> detail;
             case CommitResult.Unreadable(var _, var detail) -> detail;
             case CommitResult.NoSpace(var detail) -> detail;
-            case CommitResult.StillRunning _ -> "another process is working on them";
+            case CommitResult.StillRunning _ -> "another process is compacting them";
         };
     }
 
@@ -185,12 +184,9 @@ public final class CompactCommand implements Command {
             OutputForm form) {
         VolumeFiles files = volume.files();
         return switch (form) {
-            case TEXT -> files.name() + ": " + made.copied() + " files copied, " + made.expired() + " expired and "
-                    + made.dropped() + " unreadable ones left out; " + before.datBytes() + " -> " + made.datBytes() + " bytes\n"
-                    + (committed
-                            ? files.name() + ": the new files are in place"
-                            : files.name() + ": the new files are " + files.compactedDat() + " and " + files.compactedIdx()
-                                    + "; the old ones stay in use until -commit");
+            case TEXT -> files.name() + ": " + made.copied() + " files copied, " + made.expired() + " expired and " + made.dropped() + " unreadable files dropped; " + before.datBytes() + " -> " + made.datBytes() + " bytes\n" + (committed
+                            ? files.name() + ": the compacted files are committed"
+                            : files.name() + ": the compacted files are " + files.compactedDat() + " and " + files.compactedIdx() + "; the old files remain in use until you run with -commit");
             case JSON -> JsonObject.of(json -> {
                 json.put("volume", files.name().id().value());
                 json.put("collection", files.name().collection().text());

@@ -32,11 +32,11 @@ public final class ExportCommand implements Command {
     private static final String JSON = "json";
 
     private static final FlagTable FLAGS = FlagTable.of(Stream.concat(VolumeFileFlags.ONE.stream(), Stream.of(
-            Flag.text("o", "", "a name that ends in .tar for an archive, - for one on stdout, json for a list as JSON"),
-            Flag.text("fileNameFormat", FileNameTemplate.DEFAULT, "names of files in the archive; also {{.Mime}} and {{.Key}}"),
-            Flag.text("newer", "", "only files modified at this local time or later, as in 2006-01-02T15:04:05"),
-            Flag.toggle("deleted", false, "also files that were deleted or overwritten and are still there"),
-            Flag.integer("limit", 0, "stop after this number of files; 0 for all"))).toList());
+            Flag.text("o", "", "output: a .tar file name, - for a tar on stdout, or json for a JSON listing"),
+            Flag.text("fileNameFormat", FileNameTemplate.DEFAULT, "template for file names in the archive; {{.Mime}} and {{.Key}} are also available"),
+            Flag.text("newer", "", "export only files modified at or after this local time, such as 2006-01-02T15:04:05"),
+            Flag.toggle("deleted", false, "include deleted and overwritten files that are still in the volume"),
+            Flag.integer("limit", 0, "maximum number of files; 0 for unlimited"))).toList());
 
     @Override
     public String name() {
@@ -50,27 +50,27 @@ public final class ExportCommand implements Command {
 
     @Override
     public String summary() {
-        return "list the files of a volume or write them to a tar";
+        return "list a volume's files, or export them to a tar archive";
     }
 
     @Override
     public String description() {
         return """
-                Without -o prints a line for each file, tab separated: file id, name, bytes as stored, compressed or not, MIME
-                type, local time of modification, time to live, deleted or not, and where its record starts and ends in the
-                data file. With -o=json each line is a JSON object, its time in seconds since 1970.
+                Without -o, prints one tab-separated line per file: file id, name, stored size, whether compressed, MIME
+                type, local modification time, TTL, whether deleted, and the record's start and end offsets in the
+                data file. With -o=json, each line is a JSON object, with the time in seconds since the epoch.
 
-                With -o=NAME.tar, or -o=- for stdout, writes the files to an archive. Contents are written as they are stored,
-                so compressed ones get .gz after their name; {{.Ext}} is an extension that goes with the MIME type, if the
-                name has none. Every file is verified first, and one that cannot be read is named and left out. Deleted
-                files go to the directory deleted. The archive gets its name when it is complete.
+                With -o=NAME.tar, or -o=- for stdout, writes the files to an archive. Content is written as stored,
+                so compressed files get a .gz suffix; {{.Ext}} is an extension derived from the MIME type, if the
+                name has none. Every file is verified first; unreadable files are reported and skipped. Deleted
+                files go under deleted/. The archive gets its final name only once it is complete.
 
-                The volume is only read. Stop its server first: the directory's lock is taken.
+                The volume is not modified. Stop its server first: this command locks the directory.
 
-                Of a large file in chunks, a volume has a list of chunks, which may be in other volumes. The archive gets that list,
-                and the file is named.
+                For a chunked file, the volume holds a manifest whose chunks may be in other volumes. The archive
+                contains that manifest, and the file is reported.
 
-                Ends with 0 if all files were exported, else with 1.""";
+                Exits with 0 if all files were exported, and 1 otherwise.""";
     }
 
     @Override
@@ -94,15 +94,13 @@ public final class ExportCommand implements Command {
         FileNameTemplate template = FileNameTemplate.parse(invocation.flags().text("fileNameFormat"));
         boolean archive = target.equals(STDOUT) || target.endsWith(".tar");
         if (!archive && !target.isEmpty() && !target.equals(JSON)) {
-            throw new WrongArgumentsException("-o must be a name that ends in .tar, or - for stdout, or json for a list, got \""
-                    + target + "\"");
+            throw new WrongArgumentsException("-o must be a .tar file name, - for stdout, or json for a listing, got \"" + target + "\"");
         }
         ExportRun.Choice choice = choice(invocation);
         VolumeFiles files = VolumeFileFlags.one(invocation);
         ProcessContext process = invocation.context();
         if (archive && !template.isUnique()) {
-            tool.say("-fileNameFormat has neither {{.Id}} nor {{.Key}}: files of the same name will replace each other when "
-                    + "the archive is unpacked");
+            tool.say("-fileNameFormat contains neither {{.Id}} nor {{.Key}}: files with the same name will" + " overwrite each other on extraction");
         }
         try (OfflineDirectory locked = OfflineDirectory.lockForReading(process, files.dataDirectory());
                 VolumeScan scan = VolumeScan.open(locked.context().disk(), locked.context().random(), files)) {
@@ -122,7 +120,7 @@ public final class ExportCommand implements Command {
 
     private static ExportRun.Choice choice(Invocation invocation) throws WrongArgumentsException {
         long limit = invocation.flags().integer("limit");
-        if (limit < 0) throw new WrongArgumentsException("-limit must be 0 or more, got " + limit);
+        if (limit < 0) throw new WrongArgumentsException("-limit must not be negative, got " + limit);
         return new ExportRun.Choice(
                 newer(invocation.flags().text("newer")), invocation.flags().isOn("deleted"), limit == 0 ? Long.MAX_VALUE : limit);
     }
@@ -132,7 +130,7 @@ public final class ExportCommand implements Command {
         try {
             return OptionalLong.of(LocalDateTime.parse(text, FileListing.LOCAL_TIME).atZone(ZoneId.systemDefault()).toEpochSecond());
         } catch (DateTimeParseException unreadable) {
-            throw new WrongArgumentsException("-newer must be a local time as in 2006-01-02T15:04:05, got \"" + text + "\"");
+            throw new WrongArgumentsException("-newer must be a local time such as 2006-01-02T15:04:05, got \"" + text + "\"");
         }
     }
 
@@ -152,7 +150,7 @@ public final class ExportCommand implements Command {
         @Override
         public void write(byte[] bytes, int from, int length) throws IOException {
             out.write(bytes, from, length);
-            if (out.checkError()) throw new IOException("cannot write to stdout");
+            if (out.checkError()) throw new IOException("failed to write to stdout");
         }
     }
 }

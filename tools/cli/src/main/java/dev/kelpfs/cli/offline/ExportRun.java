@@ -58,10 +58,9 @@ final class ExportRun {
             });
         }
         sink.end();
-        if (unreadable > 0) tool.say(unreadable + " files could not be read and are left out");
+        if (unreadable > 0) tool.say("skipped " + unreadable + " unreadable files");
         if (inChunks > 0) {
-            tool.say(inChunks + " files consist of chunks with ids of their own, maybe in other volumes; the archive only has the lists of"
-                    + " these chunks; weed download gets such files from a running cluster");
+            tool.say(inChunks + " files are chunked, and their chunks may be in other volumes;" + " the archive contains only their manifests. Use weed download to get these files from a" + " running cluster");
         }
         return unreadable == 0;
     }
@@ -74,11 +73,11 @@ final class ExportRun {
             taken++;
             if (isArchive && metadata.isManifest()) {
                 inChunks++;
-                tool.say("only a list of chunks: " + scan.name().id() + "," + record.key() + " " + metadata.name());
+                tool.say("chunk manifest only: " + scan.name().id() + "," + record.key() + " " + metadata.name());
             }
         } catch (DamagedRecordException damaged) {
             unreadable++;
-            tool.say("left out: " + damaged.getMessage());
+            tool.say("skipped: " + damaged.getMessage());
         }
     }
 }

@@ -34,7 +34,7 @@ final class FileListing implements ExportSink {
             case TEXT -> text(file);
             case JSON -> json(file);
         });
-        if (++lines % LINES_BETWEEN_CHECKS == 0 && out.checkError()) throw new IOException("cannot write to stdout");
+        if (++lines % LINES_BETWEEN_CHECKS == 0 && out.checkError()) throw new IOException("failed to write to stdout");
     }
 
     private String text(ExportedFile file) {

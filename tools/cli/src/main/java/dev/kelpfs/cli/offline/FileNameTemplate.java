@@ -58,8 +58,7 @@ final class FileNameTemplate {
 
     private static void addText(List<Part> parts, String text) throws WrongArgumentsException {
         if (LEFT_OVER.matcher(text).find()) {
-            throw new WrongArgumentsException("-fileNameFormat knows {{.Id}}, {{.Name}}, {{.Ext}}, {{.Mime}} and {{.Key}}, "
-                    + "got \"" + text + "\"");
+            throw new WrongArgumentsException("-fileNameFormat supports only {{.Id}}, {{.Name}}, {{.Ext}}, {{.Mime}} and {{.Key}}, got \"" + text + "\"");
         }
         if (!text.isEmpty()) parts.add(new Part.Text(text));
     }
@@ -69,7 +68,7 @@ final class FileNameTemplate {
             String known = field.name().charAt(0) + field.name().substring(1).toLowerCase(Locale.ROOT);
             if (known.equals(name)) return field;
         }
-        throw new WrongArgumentsException("-fileNameFormat knows Id, Name, Ext, Mime and Key, got {{." + name + "}}");
+        throw new WrongArgumentsException("-fileNameFormat supports only the fields Id, Name, Ext, Mime and Key, got {{." + name + "}}");
     }
 
     /** True if two different files always get different names. */

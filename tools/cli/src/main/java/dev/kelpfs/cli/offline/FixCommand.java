@@ -27,20 +27,20 @@ import java.util.Optional;
 /** {@code weed fix}: rebuilds index files from data files. Source: docs/protocol/command-line.md, Tools for a stopped server. */
 public final class FixCommand implements Command {
     private static final String DAT = ".dat";
-    private static final String NO_CODING = "erasure coding";
+    private static final String NO_CODING = "offline repair of erasure-coded volumes";
 
     private static final FlagTable FLAGS = FlagTable.of(List.of(
-            Flag.text("collection", "", "only volumes of this collection, in directories"),
-            Flag.integer("volumeId", 0, "only the volume of this id, in directories; 0 for all"),
+            Flag.text("collection", "", "in a directory, fix only volumes in this collection"),
+            Flag.integer("volumeId", 0, "in a directory, fix only the volume with this id; 0 for all"),
             VolumeFileFlags.INDEX_DIRECTORY,
-            Flag.toggle("includeDeleted", true, "keep the entries of deletions and of deleted or overwritten files"),
-            Flag.toggle("ignoreError", false, "write an index of what is good in a damaged data file"),
+            Flag.toggle("includeDeleted", true, "keep index entries for deletions and for deleted or overwritten files"),
+            Flag.toggle("ignoreError", false, "index the valid records even if the data file is corrupt"),
             OutputForm.FLAG,
-            Flag.toggle("remoteFile", false, "also volumes whose data lie in a remote tier").refused("remote tiers"),
-            Flag.toggle("ecx", false, "make the index of an erasure-coded volume from its shards").refused(NO_CODING),
-            Flag.integer("ecDataShards", 0, "data shards of such a volume").later(NO_CODING),
-            Flag.integer("ecParityShards", 0, "parity shards of such a volume").later(NO_CODING),
-            Flag.toggle("ecUnsafeIgnoreSidecar", false, "ignore missing checksums of an erasure-coded volume").later(NO_CODING)));
+            Flag.toggle("remoteFile", false, "also fix volumes whose data is in a remote tier").refused("remote tiers"),
+            Flag.toggle("ecx", false, "rebuild the index of an erasure-coded volume from its shards").refused(NO_CODING),
+            Flag.integer("ecDataShards", 0, "number of data shards in the erasure-coded volume").later(NO_CODING),
+            Flag.integer("ecParityShards", 0, "number of parity shards in the erasure-coded volume").later(NO_CODING),
+            Flag.toggle("ecUnsafeIgnoreSidecar", false, "ignore missing checksums for an erasure-coded volume").later(NO_CODING)));
 
     @Override
     public String name() {
@@ -54,21 +54,21 @@ public final class FixCommand implements Command {
 
     @Override
     public String summary() {
-        return "rebuild the index of a volume";
+        return "rebuild a volume's index";
     }
 
     @Override
     public String description() {
         return """
-                Makes the .idx file of volumes anew from their .dat files. Give data files, or directories whose volumes are
-                all fixed unless -collection or -volumeId choose some. Stop the volume server first: the directory's lock is
-                taken.
+                Rebuilds volumes' .idx files from their .dat files. Takes data files or directories; all volumes in a
+                directory are fixed unless -collection or -volumeId is given. Stop the volume server first: this
+                command locks the directory.
 
-                Every record is checked on the way. If a data file is damaged somewhere before its end, its index stays as it
-                is and the damage is named; with -ignoreError the index is written, and the records that fail their check
-                can be found but not read. A record that a crash cut off at the end of the file is no damage.
+                Every record is verified. If a data file is corrupt before its end, the corruption is reported and the
+                index is left unchanged. With -ignoreError the index is written anyway, and corrupt records can be
+                looked up but not read. A torn write at the end of the file, left by a crash, is not corruption.
 
-                Ends with 0 if all volumes have a new index, else with 1.""";
+                Exits with 0 if every index was rebuilt, and 1 otherwise.""";
     }
 
     @Override
@@ -95,7 +95,7 @@ public final class FixCommand implements Command {
     private static boolean fix(Invocation invocation, ToolRun tool) throws IOException, WrongArgumentsException {
         OutputForm form = OutputForm.of(invocation);
         if (invocation.arguments().isEmpty()) {
-            tool.say("nothing to do: name .dat files or directories");
+            tool.say("nothing to do; specify .dat files or directories");
             return true;
         }
         FixReport report = new FixReport(invocation.context().out(), tool, form);
@@ -146,7 +146,7 @@ public final class FixCommand implements Command {
                                 && (volume.isEmpty() || volume.get().equals(name.id())));
                 if (selected) add(chosen, invocation, dat, name);
             }
-            if (count(chosen) == before) throw new IOException("no volume to fix in " + path + ": there is no .dat file that fits");
+            if (count(chosen) == before) throw new IOException("no volume to fix in " + path + ": no matching .dat file");
         }
         return chosen;
     }
@@ -172,8 +172,7 @@ public final class FixCommand implements Command {
     private static VolumeName nameOf(Path dat) throws WrongArgumentsException {
         String file = dat.getFileName() == null ? "" : dat.getFileName().toString();
         return Optional.of(file).filter(text -> text.endsWith(DAT)).flatMap(text -> VolumeName.parse(base(text)))
-                .orElseThrow(() -> new WrongArgumentsException(dat + " is neither a directory nor the data file of a volume, "
-                        + "as 7.dat or pictures_7.dat"));
+                .orElseThrow(() -> new WrongArgumentsException(dat + " is neither a directory nor a volume data file such as 7.dat or pictures_7.dat"));
     }
 
     private static String base(String file) {

@@ -26,8 +26,7 @@ final class FixReport {
         fixed++;
         switch (form) {
             case TEXT -> {
-                out.println(files.name() + ": new index of " + findings.rows() + " rows: " + findings.liveNeedles()
-                        + " live files, " + findings.deadRecords() + " deleted or overwritten");
+                out.println(files.name() + ": rebuilt index with " + findings.rows() + " rows: " + findings.liveNeedles() + " live files, " + findings.deadRecords() + " deleted or overwritten");
                 writeText(findings);
             }
             case JSON -> json(files, json -> {
@@ -41,13 +40,12 @@ final class FixReport {
         left++;
         switch (form) {
             case TEXT -> {
-                tool.say(files.name() + " is not fixed: the data file is damaged and the index stays as it is; restore the "
-                        + "volume from another copy, or run this with -ignoreError to have an index of what is good");
+                tool.say(files.name() + " was not fixed: the data file is corrupt, so the index is unchanged;" + " restore the volume from another replica, or pass -ignoreError to index the valid records");
                 writeText(findings);
             }
             case JSON -> json(files, json -> {
                 json.put("rebuilt", false);
-                json.put("error", "the data file is damaged; -ignoreError makes an index of what is good");
+                json.put("error", "the data file is corrupt; pass -ignoreError to index the valid records");
                 writeJson(json, findings);
             });
         }
@@ -56,7 +54,7 @@ final class FixReport {
     void failed(VolumeFiles files, String reason) {
         left++;
         switch (form) {
-            case TEXT -> tool.say(files.name() + " is not fixed: " + reason);
+            case TEXT -> tool.say(files.name() + " was not fixed: " + reason);
             case JSON -> json(files, json -> {
                 json.put("rebuilt", false);
                 json.put("error", reason);
@@ -73,16 +71,14 @@ final class FixReport {
     }
 
     private void writeText(Findings findings) {
-        findings.told().forEach(damage -> tool.say("damaged: " + damage));
+        findings.told().forEach(damage -> tool.say("corrupt: " + damage));
         long unreported = findings.damages() - findings.told().size();
         if (unreported > 0) tool.say("and " + unreported + " more");
         if (findings.guesses() > 0) {
-            tool.say(findings.guesses() + " records without content were taken for deletions; without the old index nobody can "
-                    + "tell them from empty files");
+            tool.say(findings.guesses() + " empty records were treated as deletions; without the old index they cannot be distinguished" + " from empty files");
         }
         if (findings.tornBytes() > 0) {
-            tool.say("the last " + findings.tornBytes() + " bytes form no whole record; the next start of the volume "
-                    + "server cuts them off and keeps them beside the data file");
+            tool.say("the last " + findings.tornBytes() + " bytes are an incomplete record; on its next start, the volume server truncates them and" + " saves them next to the data file");
         }
     }
 

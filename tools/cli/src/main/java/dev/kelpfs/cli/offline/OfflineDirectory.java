@@ -33,8 +33,8 @@ final class OfflineDirectory implements AutoCloseable {
      */
     static OfflineDirectory lock(ProcessContext process, Path directory) throws IOException {
         Disk disk = process.disk().get();
-        if (!disk.isDirectory(directory)) throw new IOException(directory + " is no directory");
-        if (!disk.isWritable(directory)) throw new IOException(directory + " is not writable for this user");
+        if (!disk.isDirectory(directory)) throw new IOException(directory + " is not a directory");
+        if (!disk.isWritable(directory)) throw new IOException(directory + " is not writable by this user");
         return new OfflineDirectory(take(process, disk, directory), context(process, disk));
     }
 
@@ -54,7 +54,7 @@ final class OfflineDirectory implements AutoCloseable {
             StoreEnvironment environment = new StoreEnvironment(disk, process.clock(), process.ticker(), random);
             return DirectoryLock.take(environment, directory, Duration.ZERO);
         } catch (LockHeldException held) {
-            throw new IOException(held.getMessage() + "; stop the volume server, or wait for the other tool, then run this again",
+            throw new IOException(held.getMessage() + "; stop the volume server or wait for the other tool to finish, then try again",
                     held);
         }
     }

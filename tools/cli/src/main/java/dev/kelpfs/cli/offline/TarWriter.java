@@ -34,7 +34,7 @@ final class TarWriter {
 
     /** Begins a file, whose content {@link #write} has to bring completely. @param modified in seconds since 1970, not negative */
     void begin(String name, long bytes, long modified) throws IOException {
-        if (left != 0) throw new IllegalStateException(left + " bytes of the file before " + name + " are missing");
+        if (left != 0) throw new IllegalStateException(left + " bytes are missing from the file before " + name);
         byte[] text = name.getBytes(StandardCharsets.UTF_8);
         Map<String, String> extended = new LinkedHashMap<>();
         // Bytes above 127 have no fixed meaning in the old header.
@@ -53,7 +53,7 @@ final class TarWriter {
     }
 
     void write(byte[] content, int from, int length) throws IOException {
-        if (length > left) throw new IllegalStateException("the file is longer than its header says");
+        if (length > left) throw new IllegalStateException("the file is longer than the size in its header");
         out.write(content, from, length);
         left -= length;
         if (left > 0) return;
@@ -63,7 +63,7 @@ final class TarWriter {
 
     /** Ends the archive, and leaves the stream open. */
     void finish() throws IOException {
-        if (left != 0) throw new IllegalStateException(left + " bytes of the last file are missing");
+        if (left != 0) throw new IllegalStateException(left + " bytes are missing from the last file");
         out.write(new byte[2 * BLOCK]);
         out.flush();
     }

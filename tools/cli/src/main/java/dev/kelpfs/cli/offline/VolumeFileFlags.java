@@ -16,22 +16,22 @@ import java.util.List;
 /** Flags that select one volume or several. */
 final class VolumeFileFlags {
     static final Flag INDEX_DIRECTORY =
-            Flag.text("dir.idx", "", "directory of the index files, if the volume server has one of its own");
-    static final Flag COLLECTION = Flag.text("collection", "", "collection of the volume; empty for the default one");
+            Flag.text("dir.idx", "", "index directory, if the volume server uses a separate one");
+    static final Flag COLLECTION = Flag.text("collection", "", "the volume's collection; empty for the default collection");
 
     /** Flags that name one volume. */
     static final List<Flag> ONE = List.of(
-            Flag.text("dir", ".", "directory of the volume's files"),
+            Flag.text("dir", ".", "directory that contains the volume's files"),
             INDEX_DIRECTORY,
             COLLECTION,
-            Flag.integer("volumeId", -1, "id of the volume"));
+            Flag.integer("volumeId", -1, "volume id"));
 
     private VolumeFileFlags() {}
 
     /** The one volume that the flags name. */
     static VolumeFiles one(Invocation invocation) throws WrongArgumentsException, IOException {
         long id = invocation.flags().integer("volumeId");
-        if (id < 1) throw new WrongArgumentsException("-volumeId must name a volume, 1 or more" + (id == -1 ? "" : ", got " + id));
+        if (id < 1) throw new WrongArgumentsException("-volumeId must be at least 1" + (id == -1 ? "" : ", got " + id));
         VolumeName name = new VolumeName(collection(invocation), volumeId(id));
         Path directory = LocalPath.of(invocation.flags().text("dir"));
         VolumeFiles files = new VolumeFiles(name, directory, indexDirectory(invocation, directory));
@@ -62,14 +62,14 @@ final class VolumeFileFlags {
 
     private static void requireExisting(Disk disk, VolumeFiles files) throws IOException {
         Path directory = files.dataDirectory();
-        if (!disk.isDirectory(directory)) throw new IOException("-dir=" + directory + " is no directory");
+        if (!disk.isDirectory(directory)) throw new IOException("-dir=" + directory + " is not a directory");
         if (disk.exists(files.dat())) return;
         List<String> others = disk.list(directory).stream()
                 .filter(file -> file.endsWith(".dat") && belongsTo(file.substring(0, file.length() - 4), files.name().id()))
                 .toList();
-        throw new IOException("there is no " + files.dat() + (others.isEmpty()
+        throw new IOException(files.dat() + " does not exist" + (others.isEmpty()
                 ? "; check -dir, -collection and -volumeId"
-                : ", but " + String.join(", ", others) + "; name its -collection"));
+                : ", but found " + String.join(", ", others) + "; specify its -collection"));
     }
 
     private static boolean belongsTo(String base, VolumeId id) {

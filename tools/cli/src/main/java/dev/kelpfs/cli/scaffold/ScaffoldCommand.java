@@ -23,8 +23,8 @@ public final class ScaffoldCommand implements Command {
             "filer", "notification", "replication", "security", "master", "volume", "shell", "credential", "admin");
 
     private static final FlagTable FLAGS = FlagTable.of(List.of(
-            Flag.text("config", "filer", "which file: " + String.join(", ", SAMPLES)),
-            Flag.text("output", "", "directory for the file; empty prints it")));
+            Flag.text("config", "filer", "configuration file to generate: " + String.join(", ", SAMPLES)),
+            Flag.text("output", "", "output directory; empty prints to stdout")));
 
     @Override
     public String name() {
@@ -44,10 +44,10 @@ public final class ScaffoldCommand implements Command {
     @Override
     public String description() {
         return """
-                Prints a configuration file with every key that takes effect, its default and what it is for, or writes it to a
-                directory, which is made if it is missing. A file that is there already is not replaced.
+                Prints a sample configuration file with every supported key, its default and its purpose, or writes it
+                to a directory, which is created if missing. An existing file is not overwritten.
 
-                Servers look for these files in the directory of -config_dir, the working directory, $HOME/.seaweedfs,
+                Servers look for these files in -config_dir, the working directory, $HOME/.seaweedfs,
                 /usr/local/etc/seaweedfs and /etc/seaweedfs.""";
     }
 
@@ -74,7 +74,7 @@ public final class ScaffoldCommand implements Command {
                 invocation.context().out().print(sample(name));
             } else {
                 Path file = LocalPath.of(directory).resolve(name + ".toml");
-                if (Files.exists(file)) throw new IOException(file + " is there already; move it away, or leave -output out");
+                if (Files.exists(file)) throw new IOException(file + " already exists; move it, or omit -output");
                 Files.createDirectories(LocalPath.of(directory));
                 Files.writeString(file, sample(name));
                 tool.say("wrote " + file.toAbsolutePath().normalize());
@@ -86,7 +86,7 @@ public final class ScaffoldCommand implements Command {
     /** The text of one of {@link #SAMPLES}. */
     static String sample(String name) throws IOException {
         try (InputStream in = ScaffoldCommand.class.getResourceAsStream(name + ".toml")) {
-            if (in == null) throw new IOException("the sample " + name + ".toml is not in this build");
+            if (in == null) throw new IOException("sample " + name + ".toml is missing from this build");
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
     }

@@ -26,11 +26,11 @@ public final class AdminCommand implements ServingCommand {
     private static List<Flag> flagList() {
         List<Flag> flags = new ArrayList<>(ProcessFlags.ALL.stream().filter(flag -> !flag.name().equals("ip.bind")).toList());
         AdminFlags.SHARED.forEach(flag -> flags.add(flag.name().equals("dataDir") ? flag.withDefault(".") : flag));
-        flags.add(Flag.text("master", "localhost:9333", "masters, as in a:9333,b:9333"));
-        flags.add(Flag.text("masters", "", "the older name of -master"));
-        flags.add(Flag.text("filer", "", "filers, as in a:8888,b:8888; empty for those that the masters know"));
-        flags.add(Flag.text("s3", "", "S3 gateway for buckets, as in http://localhost:8333; empty for one that weed s3 runs"));
-        flags.add(Flag.text("filerGroup", "", "group of the filers").later("groups of filers in the console"));
+        flags.add(Flag.text("master", "localhost:9333", "master addresses, such as a:9333,b:9333"));
+        flags.add(Flag.text("masters", "", "deprecated alias for -master"));
+        flags.add(Flag.text("filer", "", "filer addresses, such as a:8888,b:8888; empty discovers them through the masters"));
+        flags.add(Flag.text("s3", "", "S3 gateway for bucket operations, such as http://localhost:8333; empty uses one run by weed s3"));
+        flags.add(Flag.text("filerGroup", "", "filer group").later("filer groups in the console"));
         flags.add(AdminFlags.LOGINS.get(0).named("adminUser"));
         flags.add(AdminFlags.LOGINS.get(1).named("adminPassword"));
         flags.add(AdminFlags.LOGINS.get(2));
@@ -52,15 +52,15 @@ public final class AdminCommand implements ServingCommand {
 
     @Override
     public String summary() {
-        return "the console: pages for administration in a browser";
+        return "start the web admin console";
     }
 
     @Override
     public String description() {
         return """
-                Prints a link that logs in once; later the access keys of S3 do. Shows the health of the cluster, servers, volumes,
-                buckets, users and events, and changes them. It has no state of its own, so several can run. Only this machine
-                reaches it unless -ip.bind says otherwise. weed mini has it already, weed server with -admin.""";
+                Prints a one-time login link; afterwards, log in with an S3 access key. The console shows cluster health
+                and manages servers, volumes, buckets, users and events. It is stateless, so several can run. It listens
+                only on localhost unless -ip.bind is set. weed mini includes it, as does weed server with -admin.""";
     }
 
     @Override

@@ -5,22 +5,22 @@ import java.util.List;
 
 /** The flags of the console. Source: docs/protocol/command-line.md, weed admin. */
 final class AdminFlags {
-    private static final String ROLES = "logins that only read; make a user with the policy kelp:Read for that";
+    private static final String ROLES = "read-only logins (create a user with the kelp:Read policy instead)";
 
     /** What {@code weed admin} has by these names, and a process with other servers by {@code admin.} and these names. */
     static final List<Flag> SHARED = List.of(
-            Flag.integer("port", 23646, "port of the console"),
-            Flag.text("ip.bind", "", "address to listen on; empty is -ip.bind if it is given, else this machine alone"),
-            Flag.integer("port.grpc", 0, "port for workers").later("workers"),
-            Flag.text("dataDir", "", "directory for the history of the charts; empty is admin in the first data directory"),
-            Flag.text("urlPrefix", "", "path below which a proxy passes requests on without removing it, as in /kelp"),
-            Flag.text("s3.url", "", "where others reach the S3 gateway, for links, as in https://s3.example.com"),
-            Flag.toggle("readOnly", false, "refuse all changes"));
+            Flag.integer("port", 23646, "console port"),
+            Flag.text("ip.bind", "", "listen address; empty uses -ip.bind if given, otherwise localhost only"),
+            Flag.integer("port.grpc", 0, "gRPC port for workers").later("workers"),
+            Flag.text("dataDir", "", "directory for chart history; defaults to admin in the first data directory"),
+            Flag.text("urlPrefix", "", "path prefix, such as /kelp, when a reverse proxy forwards requests without stripping it"),
+            Flag.text("s3.url", "", "public URL of the S3 gateway for links, such as https://s3.example.com"),
+            Flag.toggle("readOnly", false, "reject all changes"));
 
     /** Logins beside the keys of S3, under the names that they have in {@code weed mini}. */
     static final List<Flag> LOGINS = List.of(
-            Flag.text("user", "admin", "name of a login beside the keys of S3"),
-            Flag.text("password", "", "its password; empty for no such login").secret(),
+            Flag.text("user", "admin", "user name for a login in addition to S3 access keys"),
+            Flag.text("password", "", "password for that login; empty disables it").secret(),
             Flag.text("readOnlyUser", "", "").refused(ROLES),
             Flag.text("readOnlyPassword", "", "").secret().refused(ROLES));
 

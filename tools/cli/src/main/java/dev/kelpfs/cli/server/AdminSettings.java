@@ -44,7 +44,7 @@ final class AdminSettings {
             throws StartException {
         String prefix = flags.text("urlPrefix").replaceFirst("/+$", "");
         if (!prefix.matches("(/[A-Za-z0-9._~-]+)*")) {
-            throw new StartException("-" + flags.name("urlPrefix") + " must be a path, as in /kelp, got " + flags.text("urlPrefix"));
+            throw new StartException("-" + flags.name("urlPrefix") + " must be a path such as /kelp, got " + flags.text("urlPrefix"));
         }
         try {
             return new ConsoleConfig.Options(prefix, flags.isOn("readOnly"), login, ProviderLogin.all(configuration, files));
@@ -63,7 +63,7 @@ final class AdminSettings {
         String url = flags.text(flag);
         if (url.isEmpty()) return Optional.empty();
         if (url.matches("https?://[^/?#@\\s]+/?")) return Optional.of(URI.create(url.replaceFirst("/$", "")));
-        throw new StartException("-" + flags.name(flag) + " must be like https://s3.example.com, got " + url);
+        throw new StartException("-" + flags.name(flag) + " must be a URL such as https://s3.example.com, got " + url);
     }
 
     /** Uses the filer in this process, which must start first. @param link gets the address that logs in once */

@@ -65,7 +65,7 @@ final class CombinedSettings {
     /** Where files and names are kept, for people. */
     String place() {
         String paths = dataDirectories.stream().map(path -> path.toAbsolutePath().normalize().toString()).collect(Collectors.joining(", "));
-        return flags.text("dir").isEmpty() ? paths + ", which many systems empty when they start; -dir names another" : paths;
+        return flags.text("dir").isEmpty() ? paths + ", which many systems clear at boot; use -dir to choose another location" : paths;
     }
 
     /** Empty with {@code -master=false}. */
@@ -73,8 +73,7 @@ final class CombinedSettings {
         boolean singleMaster = flags.text("master.peers").equals("none");
         if (!flags.isOn("master")) {
             if (!singleMaster) return Optional.empty();
-            throw new StartException("-master.peers=none with -master=false leaves the volume server without a master; "
-                    + "name the masters in -master.peers");
+            throw new StartException("-master.peers=none with -master=false leaves the volume server without a master;" + " list the masters in -master.peers");
         }
         return Optional.of(new MasterSettings(masterFlags, configuration).config(
                 masterHosts.settings(masterFlags, metricsPort(), security), masterDirectory(), !flags.isOn("disableHttp")));

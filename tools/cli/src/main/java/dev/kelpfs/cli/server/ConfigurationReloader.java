@@ -44,7 +44,7 @@ final class ConfigurationReloader implements AutoCloseable {
     ConfigurationReloader(ServerConfiguration configuration, String whiteList, Ticker ticker) {
         this.configuration = configuration;
         this.whiteList = whiteList;
-        this.certificates = new PeriodicTask("reading the certificates again", Thread.ofVirtual().name("kelp-certificates").factory(),
+        this.certificates = new PeriodicTask("reloading certificates", Thread.ofVirtual().name("kelp-certificates").factory(),
                 ticker, configuration::refreshInterval, this::refreshCertificates);
         if (configuration.tls().isUsed()) certificates.start();
     }
@@ -76,15 +76,15 @@ final class ConfigurationReloader implements AutoCloseable {
             // changed.
             parts.forEach(part -> part.guardBy().accept(security));
             latest = security;
-            LOG.info("HUP: white list, signing keys and certificates were reloaded; all other settings need a restart");
+            LOG.info("HUP: reloaded white list, signing keys and certificates; other settings require a restart");
         } catch (ConfigurationException | IllegalArgumentException broken) {
-            LOG.error("HUP: white list and signing keys were not reloaded: {}", broken.getMessage());
+            LOG.error("HUP: failed to reload white list and signing keys: {}", broken.getMessage());
         }
     }
 
     private void refreshCertificates() {
         for (String problem : configuration.tls().refresh()) {
-            LOG.error("{}; the old certificates are still used", problem);
+            LOG.error("{}; keeping the old certificates", problem);
         }
     }
 

@@ -49,7 +49,7 @@ final class DirectoryFlags {
     /** The same. @param setting for messages: a flag with its hyphen, or a key */
     Path prepareSetting(String setting, String text) throws StartException {
         if (text.isEmpty()) {
-            LOG.warn("{} is not given, so data is in {}, which many systems empty when they start; name a directory to keep it",
+            LOG.warn("{} is not set, so data is stored in {}, which many systems clear at boot;" + " specify a directory to keep it",
                     setting, context.temporaryDirectory());
         }
         Path directory = text.isEmpty() ? context.temporaryDirectory() : expand(setting, text);
@@ -57,15 +57,13 @@ final class DirectoryFlags {
         try {
             disk.createDirectories(directory);
         } catch (IOException failed) {
-            throw new StartException("cannot create the directory " + directory + " of " + setting + ": " + reason(failed)
-                    + "; choose another, or create it with write permission for this user", failed);
+            throw new StartException("failed to create directory " + directory + " for " + setting + ": " + reason(failed) + "; choose another one, or create it with write permission for this user", failed);
         }
         if (!disk.isDirectory(directory)) {
-            throw new StartException("" + setting + " needs a directory, but " + directory + " is a file; choose another path");
+            throw new StartException(setting + " must be a directory, but " + directory + " is a file; choose another path");
         }
         if (!disk.isWritable(directory)) {
-            throw new StartException("cannot write to the directory " + directory + " of " + setting
-                    + "; give this user write permission, or choose another directory");
+            throw new StartException("directory " + directory + " for " + setting + " is not writable; grant this user write permission, or choose another directory");
         }
         return directory;
     }
@@ -80,7 +78,7 @@ final class DirectoryFlags {
 
     private Path ownHome(String setting) throws StartException {
         return context.home().orElseThrow(
-                () -> new StartException("" + setting + " begins with ~, but this user has no home; give the whole path"));
+                () -> new StartException(setting + " starts with ~, but this user has no home directory; use the full path"));
     }
 
     private Path homeOf(String setting, String user) throws StartException {
@@ -91,18 +89,17 @@ final class DirectoryFlags {
                 if (columns.length > HOME_COLUMN && columns[0].equals(user)) return Path.of(columns[HOME_COLUMN]);
             }
         } catch (IOException unreadable) {
-            throw new StartException("cannot find the home directory for"
-                    + " ~" + user + " of " + setting + ": " + reason(unreadable), unreadable);
+            throw new StartException("failed to resolve ~" + user + " in " + setting + ": " + reason(unreadable), unreadable);
         }
-        throw new StartException("" + setting + " names the home of " + user + ", and there is no such user");
+        throw new StartException(setting + " refers to the home directory of unknown user " + user);
     }
 
     /** Describes an error in words, because exceptions of the file system often contain only the path. */
     private static String reason(IOException failed) {
         return switch (failed) {
-            case NoSuchFileException _ -> "a directory above it is missing";
+            case NoSuchFileException _ -> "a parent directory is missing";
             case AccessDeniedException _ -> "permission denied";
-            case FileAlreadyExistsException _ -> "a file is in the way";
+            case FileAlreadyExistsException _ -> "a file with that name exists";
             default -> failed.getMessage() == null ? failed.getClass().getSimpleName() : failed.getMessage();
         };
     }

@@ -40,7 +40,7 @@ final class EventQueues implements EventTargets {
             List<URI> endpoints = endpoints(definition);
             target = new Target(NotificationSettings.openMessages(kind, Configuration.of(variables), files), endpoints);
         } catch (ConfigurationException wrong) {
-            throw new IOException("the definition cannot be used: " + wrong.getMessage(), wrong);
+            throw new IOException("invalid target definition: " + wrong.getMessage(), wrong);
         }
         try {
             target.check();
@@ -61,7 +61,7 @@ final class EventQueues implements EventTargets {
                 endpoints.add(new URI(address).resolve("/"));
             } catch (URISyntaxException wrong) {
                 throw new ConfigurationException(
-                        "an address of the target is no URL: " + wrong.getReason() + " at position " + wrong.getIndex(), wrong);
+                        "target address is not a valid URL: " + wrong.getReason() + " at position " + wrong.getIndex(), wrong);
             }
         }
         return endpoints;
@@ -70,7 +70,7 @@ final class EventQueues implements EventTargets {
     /** @param endpoints checked before each message, as names can get other addresses */
     private record Target(MessageQueue queue, List<URI> endpoints) implements EventTarget {
         void check() throws IOException {
-            for (URI endpoint : endpoints) EndpointPolicy.CONFIGURED.check(endpoint, "no events are sent there");
+            for (URI endpoint : endpoints) EndpointPolicy.CONFIGURED.check(endpoint, "events will not be sent there");
         }
 
         @Override

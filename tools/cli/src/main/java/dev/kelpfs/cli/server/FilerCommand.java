@@ -48,16 +48,16 @@ public final class FilerCommand implements ServingCommand {
 
     @Override
     public String summary() {
-        return "start a filer: files with names and directories";
+        return "start a filer, which provides a file system namespace";
     }
 
     @Override
     public String description() {
         return """
-                The filer keeps names and directories, and stores the data of files at volume servers. Then
+                The filer stores file and directory metadata, and keeps file data on volume servers. Once it is running,
                   curl -F file=@photo.jpg http://localhost:8888/pictures/
-                stores a file, and http://localhost:8888/pictures/ lists it. The names lie below -defaultStoreDir and must
-                survive restarts: without them nobody knows which file is which.""";
+                stores a file, and http://localhost:8888/pictures/ lists it. Metadata is stored under -defaultStoreDir
+                and must survive restarts: without it, the stored data cannot be mapped back to files.""";
     }
 
     @Override

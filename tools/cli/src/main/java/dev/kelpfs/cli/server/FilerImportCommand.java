@@ -16,8 +16,8 @@ import java.util.List;
 /** {@code weed filer.import}, which SeaweedFS does not have. */
 public final class FilerImportCommand implements Command {
     private static final FlagTable FLAGS = FlagTable.of(List.of(
-            Flag.text("from", "./filerldb2", "directory with the names of a stopped filer of SeaweedFS"),
-            Flag.text("defaultStoreDir", ".", "directory for the new store, as weed filer has it")));
+            Flag.text("from", "./filerldb2", "metadata store directory of a stopped SeaweedFS filer"),
+            Flag.text("defaultStoreDir", ".", "directory for the new store, as passed to weed filer")));
 
     @Override
     public String name() {
@@ -31,16 +31,16 @@ public final class FilerImportCommand implements Command {
 
     @Override
     public String summary() {
-        return "take over the names of a filer of SeaweedFS that kept them in its own store";
+        return "import metadata from a SeaweedFS filer's embedded store";
     }
 
     @Override
     public String description() {
         return """
-                Copies all names from the embedded store of a filer of SeaweedFS (leveldb2, its default, or leveldb3) into a new one.
-                Stop that filer first. Then start weed filer with the same -defaultStoreDir. The old store stays as it is, and the data
-                of the files where it is. A filer that kept its names in a database needs no import: give weed filer the same
-                filer.toml.""";
+                Copies all metadata from a SeaweedFS filer's embedded store (the default leveldb2, or leveldb3) into a
+                new store. Stop that filer first. Afterwards, start weed filer with the same -defaultStoreDir. The old
+                store is not modified, and file data is not moved. If the filer used an external database, no import is
+                needed: give weed filer the same filer.toml.""";
     }
 
     @Override
@@ -60,14 +60,13 @@ public final class FilerImportCommand implements Command {
                 .prepare("defaultStoreDir", invocation.flags().text("defaultStoreDir")).resolve(NamesDirectory.STORE);
         return tool.run(() -> {
             StoreImport.Result copied;
-            try (Progress progress = invocation.progress("copying", "names")) {
+            try (Progress progress = invocation.progress("copying", "entries")) {
                 copied = StoreImport.run(
                         LocalPath.of(invocation.flags().text("from")), store, invocation.context().disk().get(), progress::counted);
             }
-            invocation.context().out().println(copied.names() + " names were copied to " + store);
+            invocation.context().out().println("copied " + copied.names() + " entries to " + store);
             if (copied.lost() == 0) return true;
-            tool.say(copied.lost() + " files were not copied: they are in directories that were never made, so nobody knows where. If"
-                    + " you need them, make these directories with the old filer, move " + store + " away, and import again");
+            tool.say(copied.lost() + " files were not copied because their parent directories were never created, so their paths" + " are unknown. If you need them, create those directories with the old filer, move " + store + " aside, and import again");
             return false;
         });
     }

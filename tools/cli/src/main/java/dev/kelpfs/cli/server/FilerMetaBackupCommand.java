@@ -30,15 +30,15 @@ import java.util.concurrent.Executors;
 public final class FilerMetaBackupCommand implements Command {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final int REPORT_SECONDS = 60;
-    private static final String PARTS = "backup of a part of the names";
+    private static final String PARTS = "partial metadata backup";
     private static final FlagTable FLAGS = FlagTable.of(List.of(
-            Flag.text("filer", "localhost:8888", "address of the filer whose names are copied"),
-            Flag.text("config", "", "file in the format of filer.toml that chooses the store of the backup"),
-            Flag.text("defaultStoreDir", ".", "directory of the backup, if that file chooses no database"),
-            Flag.text("filerDir", "/", "directory whose names are copied").refused(PARTS),
-            Flag.text("includePrefixes", "", "only these directories").refused(PARTS),
-            Flag.text("excludePrefixes", "", "not these directories").refused(PARTS),
-            Flag.toggle("restart", false, "copy everything again").refused("second copy into the same store; choose an empty one")));
+            Flag.text("filer", "localhost:8888", "address of the filer to back up"),
+            Flag.text("config", "", "file in filer.toml format that configures the backup store"),
+            Flag.text("defaultStoreDir", ".", "backup directory, if that file does not configure a database"),
+            Flag.text("filerDir", "/", "filer directory to back up").refused(PARTS),
+            Flag.text("includePrefixes", "", "back up only these directories").refused(PARTS),
+            Flag.text("excludePrefixes", "", "exclude these directories").refused(PARTS),
+            Flag.toggle("restart", false, "redo the full copy").refused("way to redo the copy in the same store (use an empty store)")));
 
     @Override
     public String name() {
@@ -52,15 +52,16 @@ public final class FilerMetaBackupCommand implements Command {
 
     @Override
     public String summary() {
-        return "copy a filer's names continuously into another store";
+        return "continuously back up a filer's metadata to another store";
     }
 
     @Override
     public String description() {
         return """
-                Copies all names of a filer into the store that another file chooses, and then each change, until it is stopped. Data is
-                not copied: it stays on the volume servers. If the filer is lost, start one with that file as its filer.toml; it
-                has all names. The store holds the keys of encrypted files, so protect it like that of the filer.""";
+                Copies all of a filer's metadata to the store configured by -config, then follows changes until stopped.
+                File data is not copied; it stays on the volume servers. If the filer is lost, start a new one with that
+                file as its filer.toml to recover all metadata. The backup holds the keys of encrypted files, so protect
+                it like the filer's own store.""";
     }
 
     @Override
@@ -71,7 +72,7 @@ public final class FilerMetaBackupCommand implements Command {
     @Override
     public ExitCode run(Invocation invocation) throws StartException {
         Path file = LocalPath.of(invocation.flags().text("config"));
-        if (!Files.isRegularFile(file)) throw new StartException("-config names no file in the format of filer.toml, got \"" + file + "\"");
+        if (!Files.isRegularFile(file)) throw new StartException("-config must be a file in filer.toml format, got \"" + file + "\"");
         StoreMigration.Target target = OtherStore.of(invocation.context(), file, invocation.flags().text("defaultStoreDir"));
         ToolRun tool = new ToolRun(invocation, name());
         return tool.run(() -> follow(invocation, tool, target));
@@ -110,7 +111,7 @@ public final class FilerMetaBackupCommand implements Command {
                 context.ticker().sleep(SECOND);
                 FollowedFiler status = copy.status();
                 boolean isComplete = status.getBehindMillis() >= 0;
-                if (isComplete && !wasComplete) tool.say("all names are copied; changes follow");
+                if (isComplete && !wasComplete) tool.say("initial copy complete; following changes");
                 else if (second % REPORT_SECONDS == 0) tool.say(text(status));
                 wasComplete |= isComplete;
             }
@@ -120,8 +121,8 @@ public final class FilerMetaBackupCommand implements Command {
     }
 
     private static String text(FollowedFiler status) {
-        String behind = status.getBehindMillis() < 0 ? "not all names are copied yet" : status.getBehindMillis() / 1000 + " s behind";
-        String waits = status.getProblem().isEmpty() ? "" : "; waits: " + status.getProblem();
+        String behind = status.getBehindMillis() < 0 ? "initial copy in progress" : status.getBehindMillis() / 1000 + " s behind";
+        String waits = status.getProblem().isEmpty() ? "" : "; waiting: " + status.getProblem();
         return behind + ", " + status.getApplied() + " changes applied" + waits;
     }
 }

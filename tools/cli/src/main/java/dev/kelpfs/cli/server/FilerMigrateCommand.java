@@ -32,9 +32,9 @@ public final class FilerMigrateCommand implements Command {
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
 
     private static final FlagTable FLAGS = FlagTable.of(List.of(
-            Flag.text("filer", "localhost:8888", "address of the running filer whose names are copied"),
-            Flag.text("to", "", "directory with the filer.toml that chooses the new store"),
-            Flag.text("defaultStoreDir", ".", "directory for the new store, if filer.toml chooses no database")));
+            Flag.text("filer", "localhost:8888", "address of the running source filer"),
+            Flag.text("to", "", "directory containing the filer.toml that configures the new store"),
+            Flag.text("defaultStoreDir", ".", "directory for the new store, if filer.toml does not configure a database")));
 
     @Override
     public String name() {
@@ -48,19 +48,20 @@ public final class FilerMigrateCommand implements Command {
 
     @Override
     public String summary() {
-        return "copy the names of a running filer into another store";
+        return "migrate a running filer's metadata to another store";
     }
 
     @Override
     public String description() {
         return """
-                Copies all names into the store that another filer.toml chooses, follows the changes meanwhile, compares both, and
-                says when to switch. The filer goes on serving. If it is broken off, the same command goes on.
+                Copies all metadata to the store configured by another filer.toml while following changes, compares the
+                stores, and reports when to switch. The filer stays online. If interrupted, rerun the command to resume.
 
-                To switch, start a filer with the new filer.toml beside the old one. It follows the old one, so nothing is lost. Send
-                clients there, and stop the old filer when cluster.filers in weed shell says that both are in step.
+                To switch, start a filer with the new filer.toml alongside the old one. It follows the old filer, so
+                nothing is lost. Move clients to it, and stop the old filer once cluster.filers in weed shell shows
+                that both are in sync.
 
-                Ends with 0 if both stores are equal, else with 2; with 1 if the copy failed.""";
+                Exits with 0 if the stores match, 2 if they differ, and 1 if the copy failed.""";
     }
 
     @Override
@@ -89,7 +90,7 @@ public final class FilerMigrateCommand implements Command {
         Path directory = LocalPath.of(invocation.flags().text("to"));
         // Elsewhere is the filer.toml of the filer that runs.
         if (!Files.isRegularFile(directory.resolve("filer.toml"))) {
-            throw new StartException("-to names no directory with a filer.toml, got \"" + directory + "\"");
+            throw new StartException("-to must be a directory that contains a filer.toml, got \"" + directory + "\"");
         }
         return OtherStore.of(invocation.context(), directory.resolve("filer.toml"), invocation.flags().text("defaultStoreDir"));
     }
@@ -105,7 +106,7 @@ public final class FilerMigrateCommand implements Command {
                 StoreMigration migration = StoreMigration.open(filer(invocation), target, new StoreMigration.Environment(
                         context.disk().get(), context.clock(), context.ticker(), context.random().get(), channels))) {
             NameCopy copy = migration.copy();
-            try (Progress progress = invocation.progress("copying", "names")) {
+            try (Progress progress = invocation.progress("copying", "entries")) {
                 Thread looking = Thread.ofVirtual().start(() -> count(context, copy, progress));
                 try {
                     copy.copy();
@@ -113,15 +114,14 @@ public final class FilerMigrateCommand implements Command {
                     looking.interrupt();
                 }
             }
-            context.out().println(copy.applied() + " names were copied; comparing");
+            context.out().println("copied " + copy.applied() + " entries; comparing");
             NameCopy.Comparison found;
             try (Progress _ = invocation.progress("comparing", "")) {
                 found = copy.compare();
             }
             found.different().forEach(directory -> context.out().println("differs: " + directory));
             context.out().println(found.different().isEmpty()
-                    ? found.directories() + " directories are equal. Start a filer with the new filer.toml beside the old one, and send"
-                            + " clients there"
+                    ? "all " + found.directories() + " directories match. Start a filer with the new filer.toml alongside the old one, and" + " switch clients to it"
                     : found.different().size() + " of " + found.directories() + " directories differ; run the command again");
             return found.different().isEmpty();
         } catch (ConfigurationException wrong) {

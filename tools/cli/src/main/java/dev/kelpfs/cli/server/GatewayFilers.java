@@ -8,7 +8,7 @@ import java.util.List;
 /** The flag {@code -filer} of gateways in a process of their own. */
 final class GatewayFilers {
     static final Flag FLAG =
-            Flag.text("filer", "localhost:8888", "filers with the same files, as in a:8888,b:8888; the first that answers is used");
+            Flag.text("filer", "localhost:8888", "filers that share a namespace, such as a:8888,b:8888; the first to respond is used");
 
     private GatewayFilers() {}
 
@@ -19,6 +19,6 @@ final class GatewayFilers {
         } catch (IllegalArgumentException wrong) {
             throw new StartException("-filer: " + wrong.getMessage(), wrong);
         }
-        throw new StartException("-filer is empty, expected host:port of at least one filer");
+        throw new StartException("-filer is empty; expected the host:port of at least one filer");
     }
 }

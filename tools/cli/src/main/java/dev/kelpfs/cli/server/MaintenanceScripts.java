@@ -98,9 +98,9 @@ final class MaintenanceScripts implements AutoCloseable {
                 Path.of("."), NAME, ticker, Sleeper.sleeping(), new ProgressScreen(out, () -> false, ticker), random, clock);
         try {
             boolean done = new Shell(options, context, channels).run();
-            if (!done) LOG.warn("some commands of master.maintenance.scripts failed; the lines above say why");
+            if (!done) LOG.warn("some commands in master.maintenance.scripts failed; see the preceding log lines");
         } catch (IOException | RuntimeException failed) {
-            LOG.error("the commands of master.maintenance.scripts could not be run", failed);
+            LOG.error("failed to run master.maintenance.scripts", failed);
         }
     }
 

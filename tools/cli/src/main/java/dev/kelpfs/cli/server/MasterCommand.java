@@ -33,14 +33,14 @@ public final class MasterCommand implements ServingCommand {
 
     @Override
     public String summary() {
-        return "start a master: assigns file ids and tracks the locations of volumes";
+        return "start a master, which assigns file ids and tracks volume locations";
     }
 
     @Override
     public String description() {
         return """
-                The master knows which volume servers there are and what lies where, gives out file ids and has new volumes
-                made. Clients ask it over HTTP and gRPC; volume servers report to it. Its state lies below -mdir and must
+                The master tracks volume servers and volume locations, assigns file ids and allocates new volumes.
+                Clients query it over HTTP and gRPC; volume servers report to it. Its state is under -mdir and must
                 survive restarts.""";
     }
 

@@ -8,43 +8,42 @@ final class MasterFlags {
     /** Flags of a master, which {@code server} has with the prefix {@code master.}. */
     static final List<Flag> SHARED = List.of(
             Flag.integer("port", 9333, "HTTP port"),
-            Flag.integer("port.grpc", 0, "gRPC port; 0 is the HTTP port plus 10000"),
-            Flag.text("peers", "", "all masters, as in a:9333,b:9333,c:9333; none for a cluster of one"),
-            Flag.unsigned("volumeSizeLimitMB", 30720, "size at which a volume takes no more files"),
-            Flag.toggle("volumePreallocate", false, "reserve the whole size limit on disk for every new volume"),
-            Flag.integer("maxParallelVacuumPerServer", 1, "number of parallel vacuums on one volume server"),
-            Flag.text("defaultReplication", "", "default replication of requests without their own, as in 001"),
-            Flag.decimal("garbageThreshold", "0.3", "share of deleted bytes from which a volume is vacuumed"),
+            Flag.integer("port.grpc", 0, "gRPC port; 0 uses the HTTP port plus 10000"),
+            Flag.text("peers", "", "all master addresses, such as a:9333,b:9333,c:9333; none for a single master"),
+            Flag.unsigned("volumeSizeLimitMB", 30720, "size at which a volume stops accepting new files"),
+            Flag.toggle("volumePreallocate", false, "preallocate the full size limit on disk for each new volume"),
+            Flag.integer("maxParallelVacuumPerServer", 1, "maximum number of concurrent vacuums per volume server"),
+            Flag.text("defaultReplication", "", "default replication for requests that do not specify one, such as 001"),
+            Flag.decimal("garbageThreshold", "0.3", "vacuum a volume once this fraction of its bytes is deleted"),
             Flag.duration("repairAfter", "15m",
-                    "how long a volume server may be down before the master copies its volumes to others; 0 to disable that"),
-            Flag.integer("repairMBps", 0, "rate limit of each copy in MiB per second; 0 for the limit of the volume server"),
+                    "how long a volume server can be down before the master re-replicates its volumes;" + " 0 disables this"),
+            Flag.integer("repairMBps", 0, "rate limit per repair copy in MiB/s; 0 uses the volume server's limit"),
             Flag.text("encodeCollections", "",
-                    "collections whose full volumes the master erasure-codes, as in pics,logs:6+3; * for all others; empty for none"),
-            Flag.integer("encodeFullPercent", 95, "minimum size of volumes to encode, in percent of the size limit"),
-            Flag.duration("encodeQuietFor", "1h", "minimum time since the last change of volumes to encode"),
-            Flag.text("metrics.address", "", "host:port of a Prometheus push gateway, for all servers")
-                    .later("pushing metrics; servers of Kelp are to be scraped, see -metricsPort"),
-            Flag.integer("metrics.intervalSeconds", 15, "pause between two pushes")
-                    .later("pushing metrics; servers of Kelp are to be scraped, see -metricsPort"),
-            Flag.toggle("resumeState", true, "go on with the state found at start")
-                    .later("starting without the state that is there; it is always used, as ids must never come twice"),
-            Flag.toggle("raftHashicorp", false, "another consensus library of SeaweedFS")
-                    .later("choice of consensus libraries; there is one"),
+                    "collections whose full volumes the master erasure-codes, such as pics,logs:6+3;" + " * for all others; empty for none"),
+            Flag.integer("encodeFullPercent", 95, "erasure-code only volumes that have reached this percentage of the size limit"),
+            Flag.duration("encodeQuietFor", "1h", "erasure-code only volumes that have not been modified for this long"),
+            Flag.text("metrics.address", "", "host:port of a Prometheus Pushgateway for all servers")
+                    .later("metrics push; scrape Kelp servers instead, see -metricsPort"),
+            Flag.integer("metrics.intervalSeconds", 15, "interval between metrics pushes")
+                    .later("metrics push; scrape Kelp servers instead, see -metricsPort"),
+            Flag.toggle("resumeState", true, "resume from the existing state at startup")
+                    .later("way to discard existing state; it is always used, so that ids are never reused"),
+            Flag.toggle("raftHashicorp", false, "use SeaweedFS's alternative Raft library")
+                    .later("alternative Raft library"),
             Flag.toggle("raftBootstrap", false,
-                    "create a new cluster with a majority of -peers; only if the others never belonged to one. Ignored if there is"
-                    + " state"),
+                    "bootstrap a new cluster with a majority of -peers;" + " use only if the others never belonged to a cluster. Ignored if state exists"),
             Flag.duration("heartbeatInterval", "300ms",
-                    "longest pause between two signs of life of the leading master; at most a third of the election timeout"),
+                    "maximum interval between leader heartbeats; at most a third of the election timeout"),
             Flag.duration("electionTimeout", "10s",
-                    "time without heartbeats of the leader after which an election starts, up to twice of it; default 300ms"),
-            Flag.toggle("telemetry", true, "accepted for compatibility: Kelp never sends statistics anywhere"),
-            Flag.text("telemetry.url", "", "accepted for compatibility: Kelp never sends statistics anywhere"));
+                    "start an election after between one and two times this long without a leader" + " heartbeat; default 300ms"),
+            Flag.toggle("telemetry", true, "accepted for compatibility; Kelp never sends telemetry"),
+            Flag.text("telemetry.url", "", "accepted for compatibility; Kelp never sends telemetry"));
 
     /** Flags that only {@code weed master} has, beside those of every server. */
     static final List<Flag> ALONE = List.of(
-            Flag.text("mdir", "", "directory of the master's state; empty is the system's temporary directory"),
+            Flag.text("mdir", "", "directory for the master's state; defaults to the system's temporary directory"),
             Flag.toggle("disableHttp", false, "serve clients only over gRPC; status and health checks stay on HTTP"),
-            Flag.integer("pulseSeconds", 5, "accepted for compatibility").later("pulse other than 5 seconds"));
+            Flag.integer("pulseSeconds", 5, "accepted for compatibility").later("configurable pulse interval; it is fixed at 5 seconds"));
 
     private MasterFlags() {}
 }

@@ -16,10 +16,10 @@ import java.util.Set;
 public final class MasterFollowerCommand implements ServingCommand {
     private static final FlagTable FLAGS = FlagTable.of(List.of(
             Flag.integer("port", 9334, "HTTP port"),
-            Flag.integer("port.grpc", 0, "gRPC port; 0 is the HTTP port plus 10000"),
-            Flag.text("ip.bind", "", "name or address to listen on; empty is the detected address of this machine, and localhost"),
-            Flag.text("master", "localhost:9333", "masters to follow, comma separated; one is enough, all are better"),
-            Flag.text("masters", "", "older name of -master")));
+            Flag.integer("port.grpc", 0, "gRPC port; 0 uses the HTTP port plus 10000"),
+            Flag.text("ip.bind", "", "host name or address to listen on; defaults to this machine's detected address and localhost"),
+            Flag.text("master", "localhost:9333", "comma-separated masters to follow; one is enough, but listing all is more reliable"),
+            Flag.text("masters", "", "deprecated alias for -master")));
 
     @Override
     public String name() {
@@ -33,16 +33,17 @@ public final class MasterFollowerCommand implements ServingCommand {
 
     @Override
     public String summary() {
-        return "start a master follower: answers lookups, to take load off the masters";
+        return "start a master follower, which serves lookups to offload the masters";
     }
 
     @Override
     public String description() {
         return """
-                A follower is told by the leading master where all volumes are, and answers /dir/lookup, /<file id> and the gRPC
-                call LookupVolume from that. What it does not know it asks the masters; without any master it goes on with what
-                it knows. It has no state and no vote, and is no member of the masters: start and stop as many as you like, in
-                any order. Whatever else is asked of a master is refused with the address of the one that leads.""";
+                A follower receives all volume locations from the leader and uses them to serve /dir/lookup, /<file id>
+                and the LookupVolume gRPC call. It queries the masters for unknown volumes, and keeps serving from its
+                cache if no master is reachable. It is stateless, does not vote and is not a member of the master
+                quorum, so you can start and stop any number of followers in any order. All other master requests are
+                rejected with the leader's address.""";
     }
 
     @Override
@@ -85,7 +86,7 @@ public final class MasterFollowerCommand implements ServingCommand {
         String flag = older.isEmpty() || flags.isGiven("master") ? "master" : "masters";
         try {
             List<ServerAddress> masters = ServerAddress.parseList(flags.text(flag));
-            if (masters.isEmpty()) throw new StartException("-" + flag + " is empty, expected host:port of at least one master");
+            if (masters.isEmpty()) throw new StartException("-" + flag + " is empty; expected the host:port of at least one master");
             return masters;
         } catch (IllegalArgumentException wrong) {
             throw new StartException("-" + flag + ": " + wrong.getMessage(), wrong);

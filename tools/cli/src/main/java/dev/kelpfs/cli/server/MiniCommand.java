@@ -36,16 +36,16 @@ public final class MiniCommand implements ServingCommand {
         for (Flag flag : ServerCommand.flagList()) {
             String text = DEFAULTS.get(flag.name());
             if (flag.name().equals("ip")) {
-                flags.add(Flag.text("ip", "", "name or address for others; empty is localhost, which they cannot reach"));
+                flags.add(Flag.text("ip", "", "advertised host name or address; defaults to localhost, which other machines cannot reach"));
             } else if (flag.name().equals(VOLUME_SIZE)) {
-                flags.add(Flag.unsigned(VOLUME_SIZE, 0, "size at which a volume takes no more files; 0 derives it from the disk"));
+                flags.add(Flag.unsigned(VOLUME_SIZE, 0, "size at which a volume stops accepting new files; 0 derives it from the disk size"));
             } else {
                 flags.add(text == null ? flag : flag.withDefault(text));
             }
         }
-        flags.add(Flag.text("tableBucket", "", "a bucket for tables").refused("buckets for tables"));
+        flags.add(Flag.text("tableBucket", "", "table bucket").refused("table buckets"));
         flags.add(Flag.toggle("admin.ui", true, "serve the console"));
-        flags.add(Flag.text("admin.master", "", "").refused("console for another cluster here; see weed admin"));
+        flags.add(Flag.text("admin.master", "", "").refused("option to point this console at another cluster (see weed admin)"));
         return flags;
     }
 
@@ -61,16 +61,17 @@ public final class MiniCommand implements ServingCommand {
 
     @Override
     public String summary() {
-        return "everything in one process, for one machine";
+        return "run everything in one process on a single machine";
     }
 
     @Override
     public String description() {
         return """
-                Starts a master, a volume server, a filer, an S3 gateway, a WebDAV server and the console with settings for one machine,
-                and prints their addresses, a key for S3 and a link that opens the console. Only this machine can reach them, unless
-                -ip or -ip.bind=0.0.0.0 is given. A port that is taken moves to the next free one, unless you have given it. All data
-                is in -dir, or in ./data where the program itself lies; weed server -filer -s3 goes on with it.""";
+                Starts a master, a volume server, a filer, an S3 gateway, a WebDAV server and the console with
+                single-machine defaults, and prints their addresses, an S3 access key and a console login link. They
+                listen only on localhost unless -ip or -ip.bind=0.0.0.0 is given. If a default port is in use, the next
+                free one is chosen. All data is stored in -dir, or in ./data when run from the installation directory;
+                weed server -filer -s3 can use the same data later.""";
     }
 
     @Override
@@ -136,7 +137,7 @@ public final class MiniCommand implements ServingCommand {
             while (size < wanted && size < LARGEST_VOLUME_MEBIBYTES) size *= 2;
             return size;
         } catch (IOException failed) {
-            throw new StartException("cannot find the size of the disk of " + data + ": " + failed.getMessage(), failed);
+            throw new StartException("failed to determine the disk size for " + data + ": " + failed.getMessage(), failed);
         }
     }
 
@@ -144,7 +145,7 @@ public final class MiniCommand implements ServingCommand {
         for (int port = usual; port < usual + PORT_ATTEMPTS; port++) {
             if (isFree(port) && isFree(port + GRPC_DISTANCE)) return port;
         }
-        throw new StartException("the ports " + usual + " to " + (usual + PORT_ATTEMPTS - 1) + " are taken; choose another with -" + flag);
+        throw new StartException("ports " + usual + " to " + (usual + PORT_ATTEMPTS - 1) + " are in use; choose another with -" + flag);
     }
 
     private static boolean isFree(int port) {

@@ -55,8 +55,7 @@ final class NamesDirectory {
         Path store = directory.resolve(STORE);
         Path other = Path.of(usualText).resolve(STORE);
         if (!disk.isDirectory(store) && isStore(other)) {
-            throw new StartException("the names of this filer are in " + other + ", and " + key.get() + " in filer.toml chooses "
-                    + directory + ": move " + other + " to " + store + ", or leave that key away");
+            throw new StartException("this filer's metadata is in " + other + ", but " + key.get() + " in filer.toml selects " + directory + "; move " + other + " to " + store + ", or remove that key");
         }
         return directory;
     }
@@ -72,8 +71,6 @@ final class NamesDirectory {
         boolean isItself = REFERENCE_PARTS.stream().anyMatch(part -> isStore(directory.resolve(part)));
         if (!isItself && !disk.isDirectory(beside)) return;
         Path found = isItself ? directory : beside;
-        throw new StartException(found + " holds the names of a filer of SeaweedFS. To take them over, type"
-                + " weed filer.import -from=" + found + " -defaultStoreDir=" + directory
-                + "; or move that directory away to start with no files");
+        throw new StartException(found + " contains a SeaweedFS filer's metadata. To import it, run weed filer.import -from=" + found + " -defaultStoreDir=" + directory + "; or move that directory aside to start with an empty namespace");
     }
 }

@@ -26,7 +26,7 @@ final class OtherStore {
      */
     static StoreMigration.Target of(ProcessContext context, Path file, String defaultStoreDir) throws StartException {
         String name = file.getFileName().toString();
-        if (!name.endsWith(SUFFIX)) throw new StartException("the name of " + file + " must end in " + SUFFIX);
+        if (!name.endsWith(SUFFIX)) throw new StartException("the file name " + file + " must end in " + SUFFIX);
         Path directory = file.toAbsolutePath().getParent();
         try {
             Configuration configuration = new ConfigurationLoader(

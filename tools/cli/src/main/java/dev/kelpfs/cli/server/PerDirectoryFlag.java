@@ -33,8 +33,7 @@ final class PerDirectoryFlag {
         List<String> values = Arrays.stream(text.split(",", -1)).map(String::strip).toList();
         if (values.size() == directories) return values;
         if (values.size() == 1) return Collections.nCopies(directories, values.getFirst());
-        throw new StartException("-" + flag + "=" + text + " has " + values.size() + " values for " + directories
-                + (directories == 1 ? " directory" : " directories") + "; give one for all, or one for each");
+        throw new StartException("-" + flag + "=" + text + " has " + values.size() + " values for " + directories + (directories == 1 ? " directory" : " directories") + "; specify a single value or one per directory");
     }
 
     static int count(String flag, String text) throws StartException {
@@ -42,9 +41,9 @@ final class PerDirectoryFlag {
             int count = Integer.parseInt(text);
             if (count >= 0) return count;
         } catch (NumberFormatException notANumber) {
-            throw new StartException("-" + flag + " takes numbers, got \"" + text + "\"", notANumber);
+            throw new StartException("-" + flag + " must be numeric, got \"" + text + "\"", notANumber);
         }
-        throw new StartException("-" + flag + " must be 0 or more, got " + text);
+        throw new StartException("-" + flag + " must not be negative, got " + text);
     }
 
     /** Reads a minimum of free space: a number up to 100 without a unit is percent, any other value is bytes. */
@@ -52,7 +51,7 @@ final class PerDirectoryFlag {
         Matcher size = SIZE.matcher(text.endsWith("%") ? text.substring(0, text.length() - 1) : text);
         Long unit = size.matches() ? BYTES_OF_UNIT.get(size.group(2).toLowerCase(Locale.ROOT)) : null;
         if (unit == null) {
-            throw new StartException("-" + flag + " takes percent up to 100 or a size such as 10GiB, got \"" + text + "\"");
+            throw new StartException("-" + flag + " must be a percentage up to 100 or a size such as 10GiB, got \"" + text + "\"");
         }
         // Avoids BigDecimal, which costs every start some milliseconds to load. A double is exact up to 8 PiB.
         double number = Double.parseDouble(size.group(1));
@@ -60,7 +59,7 @@ final class PerDirectoryFlag {
         if (percent) return new MinFree(number, 0);
         double bytes = number * unit;
         if (bytes >= Long.MAX_VALUE) {
-            throw new StartException("-" + flag + "=" + text + " is more than any disk has");
+            throw new StartException("-" + flag + "=" + text + " is too large");
         }
         return new MinFree(0, (long) bytes);
     }

@@ -27,20 +27,20 @@ final class ProcessMetrics {
     private ProcessMetrics() {}
 
     static void register(PrometheusRegistry registry, HttpRuntime http) {
-        gauge(registry, "process_start_time_seconds", "when the process started, in seconds since the epoch",
+        gauge(registry, "process_start_time_seconds", "process start time in seconds since the epoch",
                 out -> ProcessHandle.current().info().startInstant()
                         .ifPresent(start -> out.call(start.toEpochMilli() / MILLIS_PER_SECOND)));
-        CounterWithCallback.builder().name("process_cpu_seconds_total").help("processor time of all threads")
+        CounterWithCallback.builder().name("process_cpu_seconds_total").help("total CPU time of all threads in seconds")
                 .callback(out -> ProcessHandle.current().info().totalCpuDuration().map(Duration::toMillis)
                         .ifPresent(millis -> out.call(millis / MILLIS_PER_SECOND)))
                 .register(registry);
-        gauge(registry, "process_resident_memory_bytes", "memory of the machine in use", ProcessMetrics::residentMemory);
-        gauge(registry, "process_open_fds", "open files and connections", ProcessMetrics::openFiles);
-        gauge(registry, "jvm_memory_used_bytes", "memory that the JVM has in use", out -> {
+        gauge(registry, "process_resident_memory_bytes", "resident memory size in bytes", ProcessMetrics::residentMemory);
+        gauge(registry, "process_open_fds", "number of open file descriptors", ProcessMetrics::openFiles);
+        gauge(registry, "jvm_memory_used_bytes", "JVM memory in use", out -> {
             out.call((double) ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed(), "heap");
             out.call((double) ManagementFactory.getMemoryMXBean().getNonHeapMemoryUsage().getUsed(), "nonheap");
         }, "area");
-        gauge(registry, "kelp_http_buffer_bytes", "direct memory of requests and responses",
+        gauge(registry, "kelp_http_buffer_bytes", "direct memory used for request and response buffers",
                 out -> out.call((double) http.bufferBytes()));
     }
 
@@ -62,7 +62,7 @@ final class ProcessMetrics {
         try (Stream<Path> files = Files.list(SELF.resolve("fd"))) {
             out.call((double) files.count());
         } catch (IOException noSuchSystem) {
-            LOG.debug("metrics of open files are not available on this system", noSuchSystem);
+            LOG.debug("open file metrics are not available on this system", noSuchSystem);
         }
     }
 }

@@ -29,15 +29,15 @@ public final class S3Command implements ServingCommand {
 
     @Override
     public String summary() {
-        return "start an S3 gateway for a filer that runs already";
+        return "start an S3 gateway for a running filer";
     }
 
     @Override
     public String description() {
         return """
-                The gateway keeps nothing itself: buckets, objects and keys are files of the filer, so any number of gateways may
-                serve the same ones. At the first start it prints a key; -config names a file with your own. weed server -s3 has
-                the filer and the gateway in one process, which is faster.""";
+                The gateway is stateless: buckets, objects and access keys are stored in the filer, so any number of
+                gateways can serve the same data. On first start it prints an access key; use -config to supply your
+                own. weed server -s3 runs the filer and the gateway in one process, which is faster.""";
     }
 
     @Override

@@ -102,14 +102,14 @@ final class S3Settings {
     private static Duration lifecycleDay(ScopedFlags flags) throws StartException {
         Duration day = flags.duration("lifecycleDay");
         if (day.compareTo(LEAST_DAY) >= 0 && day.compareTo(LifecycleRun.DAY) <= 0) return day.truncatedTo(ChronoUnit.SECONDS);
-        throw new StartException("-" + flags.name("lifecycleDay") + " must be from 10s to 24h");
+        throw new StartException("-" + flags.name("lifecycleDay") + " must be between 10s and 24h");
     }
 
     private static int fileMode(ScopedFlags flags) throws StartException {
         String mode = flags.text("defaultFileMode");
         if (mode.isEmpty()) return FileModeTree.USUAL;
         if (mode.matches("0*[0-7]{1,3}")) return Integer.parseInt(mode, OCTAL);
-        throw new StartException("-" + flags.name("defaultFileMode") + " must be permissions in octal, as in 0644, got " + mode);
+        throw new StartException("-" + flags.name("defaultFileMode") + " must be an octal file mode such as 0644, got " + mode);
     }
 
     /** The host of a URL as clients sign it: without the usual port of the scheme. */
@@ -121,7 +121,7 @@ final class S3Settings {
         } catch (URISyntaxException wrong) {
             throw new StartException(flag + ": " + wrong.getMessage(), wrong);
         }
-        if (parsed.getHost() == null) throw new StartException(flag + " must be a URL as in https://s3.example.com, got " + url);
+        if (parsed.getHost() == null) throw new StartException(flag + " must be a URL such as https://s3.example.com, got " + url);
         int usual = "https".equals(parsed.getScheme()) ? 443 : 80;
         return parsed.getHost() + (parsed.getPort() < 0 || parsed.getPort() == usual ? "" : ":" + parsed.getPort());
     }
@@ -136,7 +136,7 @@ final class S3Settings {
         if (path.isEmpty()) return Optional.empty();
         String flag = "-" + flags.name("auditLogConfig") + "=" + path;
         try {
-            String json = context.files().read(LocalPath.of(path)).orElseThrow(() -> new StartException(flag + ": there is no such file"));
+            String json = context.files().read(LocalPath.of(path)).orElseThrow(() -> new StartException(flag + ": no such file"));
             return Optional.of(AuditSettings.parse(json, context.environment().getOrDefault("ENVIRONMENT", "")));
         } catch (IOException | IllegalArgumentException wrong) {
             throw new StartException(flag + ": " + wrong.getMessage(), wrong);
@@ -160,19 +160,17 @@ final class S3Settings {
         int port = flags.optionalPort("port.https");
         if (flags.text("key.file").isEmpty() && flags.text("cert.file").isEmpty()) {
             if (port == 0) return Optional.empty();
-            throw new StartException("-" + flags.name("port.https") + " needs -" + flags.name("key.file") + " and -"
-                    + flags.name("cert.file"));
+            throw new StartException("-" + flags.name("port.https") + " requires -" + flags.name("key.file") + " and -" + flags.name("cert.file"));
         }
         if (port == mainPort) {
-            throw new StartException("-" + flags.name("port.https") + " and -" + flags.name("port") + " are both " + port
-                    + "; leave out the former to have TLS on the only port");
+            throw new StartException("-" + flags.name("port.https") + " and -" + flags.name("port") + " are both " + port + "; omit the former to use TLS on a single port");
         }
         Map<String, String> files = new HashMap<>();
         files.put(Configuration.variable("https.s3.cert"), flags.text("cert.file"));
         files.put(Configuration.variable("https.s3.key"), flags.text("key.file"));
         if (flags.isOn("tlsVerifyClientCert")) {
             if (flags.text("cacert.file").isEmpty()) {
-                throw new StartException("-" + flags.name("tlsVerifyClientCert") + " needs -" + flags.name("cacert.file"));
+                throw new StartException("-" + flags.name("tlsVerifyClientCert") + " requires -" + flags.name("cacert.file"));
             }
             files.put(Configuration.variable("https.s3.ca"), flags.text("cacert.file"));
         }
@@ -189,7 +187,7 @@ final class S3Settings {
         String flag = "-" + flags.name("config") + "=" + path;
         try {
             String json = context.files().read(LocalPath.of(path))
-                    .orElseThrow(() -> new StartException(flag + ": there is no such file"));
+                    .orElseThrow(() -> new StartException(flag + ": no such file"));
             return Identities.parse(json, name -> context.environment().getOrDefault(name, ""));
         } catch (IOException | IllegalArgumentException wrong) {
             throw new StartException(flag + ": " + wrong.getMessage(), wrong);
@@ -212,7 +210,7 @@ final class S3Settings {
         AtomicReference<String> news = new AtomicReference<>("S3 is ready. To use it, paste this:");
         gateway.announceFirstKey(key -> {
             String heading = news.getAndSet(
-                    "Another gateway that started at the same time has made the key that stays. Paste this instead:");
+                    "Another gateway started at the same time, and its key takes precedence. Paste this" + " instead:");
             out.print(heading + "\n" + access(key, url(gateway.server(), config)));
             out.flush();
         });

@@ -84,14 +84,13 @@ record ScopedFlags(FlagValues values, String prefix) {
         int port = optionalPort("port.grpc");
         if (port != 0) return port;
         if (httpPort + GRPC_DISTANCE > MAX_PORT) {
-            throw new StartException("-" + name("port") + "=" + httpPort + " leaves no room for the gRPC port 10000 above it; "
-                    + "choose a port of at most " + (MAX_PORT - GRPC_DISTANCE) + ", or give -" + name("port.grpc"));
+            throw new StartException("-" + name("port") + "=" + httpPort + " is too high for a gRPC port at +10000; choose a port of at most " + (MAX_PORT - GRPC_DISTANCE) + ", or set -" + name("port.grpc"));
         }
         return httpPort + GRPC_DISTANCE;
     }
 
     private long inRange(String flag, long value, int from, int to) throws StartException {
         if (value >= from && value <= to) return value;
-        throw new StartException("-" + name(flag) + " must be " + from + " to " + to + ", got " + value);
+        throw new StartException("-" + name(flag) + " must be between " + from + " and " + to + ", got " + value);
     }
 }

@@ -45,19 +45,19 @@ public final class ServerCommand implements ServingCommand {
 
     @Override
     public String summary() {
-        return "a master, a volume server and a filer in one process";
+        return "start a master, a volume server and a filer in one process";
     }
 
     @Override
     public String description() {
         return """
-                Starts a master and a volume server in one process; -master=false or -volume=false leave one out. Then
+                Starts a master and a volume server in one process; -master=false or -volume=false disables one. Then
                   curl http://localhost:9333/dir/assign
-                gives a file id and the address to store the file at. With -filer, files have names, too:
+                returns a file id and the address to upload it to. With -filer, files can also be stored by path:
                   curl -F file=@photo.jpg http://localhost:8888/pictures/
-                -s3 adds an S3 gateway and prints a key for it, -webdav a WebDAV server, -sftp an SFTP server, -admin
-                the console, pages for administration. -master.ip is the master's own name in the cluster; when -ip is not given,
-                the whole process goes by it.""";
+                -s3 adds an S3 gateway and prints an access key, -webdav a WebDAV server, -sftp an SFTP server, and
+                -admin the web admin console. -master.ip is the master's name in the cluster; if -ip is not given,
+                the whole process advertises that name.""";
     }
 
     @Override
@@ -85,7 +85,7 @@ public final class ServerCommand implements ServingCommand {
         if (CombinedSettings.hasFiler(flags)) roles.add("filer");
         if (flags.isOn("admin")) roles.add(AdminSettings.ROLE);
         if (!roles.isEmpty()) return FilerCommand.withGateways(flags, roles);
-        throw new StartException("-master=false and -volume=false leave nothing to start; leave one of them on");
+        throw new StartException("-master=false and -volume=false leave nothing to start; enable at least one");
     }
 
     @Override
@@ -112,11 +112,11 @@ public final class ServerCommand implements ServingCommand {
         List<Flag> flags = new ArrayList<>(ProcessFlags.ALL);
         flags.add(Flag.toggle("master", true, "start the master"));
         flags.add(Flag.toggle("volume", true, "start the volume server"));
-        flags.add(Flag.toggle("filer", false, "start a filer too: files with names and directories"));
-        flags.add(Flag.text("dir", "", "data directories, as in /a,/b; empty is the system's temporary directory"));
-        flags.add(Flag.text("master.dir", "", "directory of the master's state; empty is the first of -dir"));
+        flags.add(Flag.toggle("filer", false, "also start a filer, which provides a file system namespace"));
+        flags.add(Flag.text("dir", "", "data directories, such as /a,/b; defaults to the system's temporary directory"));
+        flags.add(Flag.text("master.dir", "", "directory for the master's state; defaults to the first directory in -dir"));
         flags.add(Flag.text("master.ip", "",
-                "the master's own name or address, looked for in -master.peers; without -ip the whole process goes by it"));
+                "the master's host name or address as listed in -master.peers;" + " without -ip, the whole process advertises it"));
         flags.add(Flag.text("dataCenter", "", "data center of the volume server"));
         flags.add(Flag.text("rack", "", "rack of the volume server"));
         flags.add(Flag.integer("idleTimeout", 30, "seconds after which an idle connection is closed"));
@@ -127,16 +127,16 @@ public final class ServerCommand implements ServingCommand {
             Flag adapted = flag.name().equals("dirListLimit") ? flag.withDefault(LIST_LIMIT) : flag;
             flags.add(adapted.named(FILER + flag.name()));
         });
-        flags.add(Flag.integer("filer.port.public", 0, "a second, read-only HTTP port of the filer; 0 for none"));
+        flags.add(Flag.integer("filer.port.public", 0, "additional read-only HTTP port for the filer; 0 for none"));
         flags.add(VolumeFlags.UNTRUSTED_ENDPOINTS);
-        flags.add(Flag.toggle("s3", false, "start an S3 gateway, and the filer that it needs"));
+        flags.add(Flag.toggle("s3", false, "start an S3 gateway; implies -filer"));
         S3Flags.SHARED.forEach(flag -> flags.add(flag.named(S3 + flag.name())));
-        flags.add(Flag.text("bucket", "", "buckets to create at the start if they are missing, as in a,b; else S3_BUCKET"));
-        flags.add(Flag.toggle("webdav", false, "start a WebDAV server, and the filer that it needs"));
+        flags.add(Flag.text("bucket", "", "buckets to create at startup if missing, such as a,b; defaults to S3_BUCKET"));
+        flags.add(Flag.toggle("webdav", false, "start a WebDAV server; implies -filer"));
         WebDavFlags.SHARED.forEach(flag -> flags.add(flag.named(WEBDAV + flag.name())));
-        flags.add(Flag.toggle("sftp", false, "start an SFTP server, and the filer that it needs"));
+        flags.add(Flag.toggle("sftp", false, "start an SFTP server; implies -filer"));
         SftpFlags.SHARED.forEach(flag -> flags.add(flag.named(SFTP + flag.name())));
-        flags.add(Flag.toggle("admin", false, "start the console, pages for administration, and the filer that it needs"));
+        flags.add(Flag.toggle("admin", false, "start the web admin console; implies -filer"));
         Stream.concat(AdminFlags.SHARED.stream(), AdminFlags.LOGINS.stream()).forEach(flag -> flags.add(flag.named(ADMIN + flag.name())));
         flags.addAll(UnsupportedServiceFlags.ALL);
         return flags;

@@ -84,7 +84,7 @@ final class ServerConfiguration {
         } catch (IllegalArgumentException unreadable) {
             throw new ConfigurationException(REFRESH_INTERVAL + ": " + unreadable.getMessage(), unreadable);
         }
-        throw new ConfigurationException(REFRESH_INTERVAL + " must be above zero, got " + text);
+        throw new ConfigurationException(REFRESH_INTERVAL + " must be positive, got " + text);
     }
 
     /**
@@ -93,11 +93,9 @@ final class ServerConfiguration {
      */
     private static void warnOfMixedHttp(String role, ServerTls tls) {
         if (tls.http().isPresent() && tls.outgoing().tls().isEmpty()) {
-            LOG.warn("https.{}.cert is set but https.client.enabled is not: this server accepts only HTTPS, but sends plain HTTP to"
-                    + " others, which refuse it if they have the same configuration", role);
+            LOG.warn("https.{}.cert is set but https.client.enabled is not: this server accepts only HTTPS but" + " sends plain HTTP, which peers with the same configuration will reject", role);
         } else if (tls.http().isEmpty() && tls.outgoing().tls().isPresent()) {
-            LOG.warn("https.client.enabled is set but https.{}.cert is not: this server accepts only plain HTTP, but others with the"
-                    + " same configuration send HTTPS", role);
+            LOG.warn("https.client.enabled is set but https.{}.cert is not: this server accepts only plain HTTP," + " but peers with the same configuration send HTTPS", role);
         }
     }
 
@@ -121,12 +119,9 @@ final class ServerConfiguration {
         SecuritySettings security = security(atStart, whiteList);
         boolean isProtected = !security.clusterKey().isEmpty() || !security.whiteList().isEmpty();
         if (isProtected && security.trustsNetwork()) {
-            LOG.warn("grpc.trustNetwork is set: everybody who reaches the gRPC ports ({}) can read, change and delete all files and get"
-                    + " write tokens, without being known; only the administration of volumes asks for the white list. Let nobody else"
-                    + " reach them", String.join(", ", plain));
+            LOG.warn("grpc.trustNetwork is set: any client that can reach the gRPC ports ({}) can read, modify and" + " delete all files and obtain write tokens without authentication;" + " only volume administration checks the white list. Restrict network access to these ports", String.join(", ", plain));
         } else if (!isProtected) {
-            LOG.info("no keys, white list or certificates are set: everybody who reaches the ports of this process can read, change and"
-                    + " delete all files");
+            LOG.info("no keys, white list or certificates are configured: any client that can reach this process's" + " ports can read, modify and delete all files");
         }
     }
 

@@ -116,9 +116,9 @@ final class ServerProcess implements AutoCloseable {
             return runtimes.get();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while the event loops were created", interrupted);
+            throw new IllegalStateException("interrupted while creating event loops", interrupted);
         } catch (ExecutionException failedToStart) {
-            throw new IllegalStateException("cannot create event loops", failedToStart.getCause());
+            throw new IllegalStateException("failed to create event loops", failedToStart.getCause());
         }
     }
 
@@ -141,7 +141,7 @@ final class ServerProcess implements AutoCloseable {
             return true;
         } catch (IOException | IllegalArgumentException cannot) {
             String reason = ScopedFlags.rename(String.valueOf(cannot.getMessage()), component.role(), command.flags());
-            throw new StartException("cannot start the " + component.kind() + ": " + reason, cannot);
+            throw new StartException("failed to start the " + component.kind() + ": " + reason, cannot);
         }
     }
 
@@ -154,7 +154,7 @@ final class ServerProcess implements AutoCloseable {
                 // While it waits, the database may also be away for a time.
                 if (problem.isEmpty() && !(cannot instanceof DatabaseInUseException)) throw cannot;
                 String reason = String.valueOf(cannot.getMessage());
-                if (!reason.equals(problem)) LOG.warn("this {} serves as soon as it can: {}", component.kind(), reason);
+                if (!reason.equals(problem)) LOG.warn("this {} is on standby and will start serving when possible: {}", component.kind(), reason);
                 problem = reason;
                 if (isToldToStop()) return Optional.empty();
             }
@@ -175,8 +175,7 @@ final class ServerProcess implements AutoCloseable {
         LOG.info("weed {}: {}, Java {}, {} cores", command.name(), KelpVersion.full(), Runtime.version(), cores());
         configuration.logWhatIsOpen(whiteList);
         if (!reloads) {
-            LOG.warn("HUP is ignored, because this server was started by nohup: white list, keys, certificates and new volumes need"
-                    + " a restart. Start it by setsid or as a service to reload them by HUP");
+            LOG.warn("SIGHUP is ignored because this server was started with nohup: changes to the white list," + " keys, certificates and new volumes require a restart. Start it with setsid or as a service" + " to reload on SIGHUP");
         }
     }
 
@@ -217,7 +216,7 @@ final class ServerProcess implements AutoCloseable {
         try {
             companion.close();
         } catch (Exception failed) {
-            LOG.warn("a part of the process did not close cleanly", failed);
+            LOG.warn("a component did not shut down cleanly", failed);
         }
     }
 

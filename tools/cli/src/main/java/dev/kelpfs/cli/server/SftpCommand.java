@@ -29,14 +29,15 @@ public final class SftpCommand implements ServingCommand {
 
     @Override
     public String summary() {
-        return "start an SFTP server for a filer that runs already";
+        return "start an SFTP server for a running filer";
     }
 
     @Override
     public String description() {
         return """
-                sftp, scp, sshfs and others reach the files of the filer. Users log in with the passwords and keys of -userStoreFile, or
-                with an access key of S3 as name and password. weed server -sftp has the filer in the same process, which is faster.""";
+                Serves the filer's files to sftp, scp, sshfs and other clients. Users log in with a password or key from
+                -userStoreFile, or with an S3 access key id and secret as user name and password.
+                weed server -sftp runs the filer in the same process, which is faster.""";
     }
 
     @Override

@@ -6,18 +6,18 @@ import java.util.List;
 /** The flags of the SFTP server. Source: docs/protocol/command-line.md, weed sftp. */
 final class SftpFlags {
     static final List<Flag> SHARED = List.of(
-            Flag.integer("port", 2022, "port of the SFTP server"),
-            Flag.text("userStoreFile", "", "JSON file of users, read again at HUP; those with an access key of S3 can log in, too"),
-            Flag.text("sshPrivateKey", "", "private key of the server; without one the filer keeps a key for all servers").secret(),
-            Flag.text("hostKeysFolder", "", "directory of more private keys of the server").notSecret(),
-            Flag.text("authMethods", "password,publickey", "how users may log in: password, publickey").notSecret(),
-            Flag.text("trustedUserCAKeysFile", "", "public keys of authorities whose certificates prove who a user is").notSecret(),
-            Flag.integer("maxAuthTries", 6, "attempts to log in after which a connection is closed").notSecret(),
-            Flag.text("bannerMessage", "", "text that is shown before the login"),
-            Flag.duration("loginGraceTime", "2m", "time for the login").notSecret(),
-            Flag.duration("clientAliveInterval", "5s", "time after which a silent client is sent something; 0 for never"),
-            Flag.integer("clientAliveCountMax", 3, "silent intervals until a client is gone")
-                    .later("count; the system notices broken connections"),
+            Flag.integer("port", 2022, "SFTP server port"),
+            Flag.text("userStoreFile", "", "JSON user file, reloaded on SIGHUP; users with an S3 access key can also log in"),
+            Flag.text("sshPrivateKey", "", "private host key; if omitted, all servers share a key stored in the filer").secret(),
+            Flag.text("hostKeysFolder", "", "directory of additional private host keys").notSecret(),
+            Flag.text("authMethods", "password,publickey", "allowed authentication methods: password, publickey").notSecret(),
+            Flag.text("trustedUserCAKeysFile", "", "public keys of the CAs that are trusted to sign user certificates").notSecret(),
+            Flag.integer("maxAuthTries", 6, "maximum number of authentication attempts per connection").notSecret(),
+            Flag.text("bannerMessage", "", "banner to show before login"),
+            Flag.duration("loginGraceTime", "2m", "time allowed for login").notSecret(),
+            Flag.duration("clientAliveInterval", "5s", "keepalive interval for idle clients; 0 disables keepalives"),
+            Flag.integer("clientAliveCountMax", 3, "missed keepalives before a client is disconnected")
+                    .later("keepalive count; the operating system detects broken connections"),
             Flag.text("localSocket", "", "Unix socket for SSH").later("Unix sockets for SSH"));
 
     /** Flags that only {@code weed sftp} has, beside those of every server. */

@@ -48,7 +48,7 @@ final class SftpSettings {
     private static Set<String> methods(ScopedFlags flags) throws StartException {
         Set<String> methods = Set.copyOf(S3Settings.items(flags.text("authMethods")));
         if (!methods.isEmpty() && METHODS.containsAll(methods)) return methods;
-        throw new StartException("-" + flags.name("authMethods") + " has password, publickey or both, got " + flags.text("authMethods"));
+        throw new StartException("-" + flags.name("authMethods") + " must be password, publickey or both, got " + flags.text("authMethods"));
     }
 
     private static List<HostKeyFile> hostKeys(ScopedFlags flags, ProcessContext context) throws StartException {
@@ -65,7 +65,7 @@ final class SftpSettings {
             for (Path file : files) keys.add(new HostKeyFile(file.toString(), text(context, file)));
             return keys;
         } catch (IOException unreadable) {
-            throw new StartException("the keys of the SFTP server: " + unreadable.getMessage(), unreadable);
+            throw new StartException("failed to read the SFTP host keys: " + unreadable.getMessage(), unreadable);
         }
     }
 
@@ -80,7 +80,7 @@ final class SftpSettings {
     }
 
     private static String text(ProcessContext context, Path file) throws IOException {
-        return context.files().read(file).orElseThrow(() -> new IOException("there is no file " + file));
+        return context.files().read(file).orElseThrow(() -> new IOException(file + " does not exist"));
     }
 
     /** Uses the filer in this process, which must start first. */

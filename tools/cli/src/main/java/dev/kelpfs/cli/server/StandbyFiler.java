@@ -47,7 +47,7 @@ final class StandbyFiler implements ServerFactory {
             ports.get().to(owner);
         } else {
             ports = Optional.of(ForwardedPorts.open(config.server(), owner));
-            LOG.info("until then, requests to this filer go to filer {}", owner);
+            LOG.info("forwarding requests to filer {} while on standby", owner);
         }
     }
 

@@ -55,7 +55,7 @@ final class StartMessage {
             if (addresses.containsKey(each)) out.printf("  %-15s%s%n", name, addresses.get(each));
         });
         if (!place.isEmpty()) out.printf("  %-15s%s%n", "data", place);
-        if (!link.get().isEmpty()) out.println("To open the console, within ten minutes:\n  " + link.get());
+        if (!link.get().isEmpty()) out.println("To open the console, use this link within ten minutes:\n  " + link.get());
         out.flush();
     }
 

@@ -26,7 +26,7 @@ import java.util.Map;
  */
 final class StoreLibraries {
     private static final String PLUGINS = "plugins";
-    private static final String RISK = "they could run programs as the user of this server: chmod o-w closes it";
+    private static final String RISK = "they could run code as this server's user; fix it with chmod o-w";
 
     private StoreLibraries() {}
 
@@ -50,8 +50,7 @@ final class StoreLibraries {
     private static ClassLoader plugins(String section, Configuration configuration) throws ConfigurationException {
         Path directory = configuration.file("filer").map(file -> file.resolveSibling(PLUGINS)).orElse(Path.of(PLUGINS));
         if (Files.isDirectory(directory)) return loader(directory);
-        throw new ConfigurationException("[" + section + "] needs a store that does not come with Kelp: put its jar, and those of its"
-                + " driver, into " + directory.toAbsolutePath().normalize() + ". docs/filer-stores.md says how to write one");
+        throw new ConfigurationException("[" + section + "] requires a store that is not bundled with Kelp; put its jar and its driver jars in " + directory.toAbsolutePath().normalize() + ". See docs/filer-stores.md for how to write one");
     }
 
     private static ClassLoader loader(Path directory) throws ConfigurationException {
@@ -64,7 +63,7 @@ final class StoreLibraries {
             }
         } catch (IOException failed) {
             throw new ConfigurationException(
-                    "the drivers of databases in " + directory + " cannot be read: " + failed.getMessage(), failed);
+                    "cannot read the database drivers in " + directory + ": " + failed.getMessage(), failed);
         }
         ClassLoader published = new PublishedClasses(StoreLibraries.class.getClassLoader());
         return new URLClassLoader(directory.toString(), jars.toArray(new URL[0]), published);

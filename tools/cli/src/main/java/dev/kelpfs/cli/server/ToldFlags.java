@@ -27,7 +27,7 @@ final class ToldFlags {
         return switch (origin) {
             case COMMAND_LINE -> "command line";
             case ENVIRONMENT -> "environment";
-            case OPTIONS_FILE -> "file of options";
+            case OPTIONS_FILE -> "options file";
             case DEFAULT -> "default";
         };
     }

@@ -34,12 +34,12 @@ final class UnsupportedServiceFlags {
         String value = cells.length > 2 ? cells[2] : "";
         String service = cells[0].split("\\.")[0];
         boolean isSwitch = cells[1].equals("switch") && cells[0].equals(service);
-        String help = isSwitch ? "start " + service + " too" : "for " + service;
+        String help = isSwitch ? "also start " + service : service + " option";
         FlagType type = switch (cells[1]) {
             case "switch" -> FlagType.SWITCH;
             case "int" -> FlagType.INTEGER;
             default -> FlagType.TEXT;
         };
-        return new Flag(cells[0], type, value, help, new FeatureStatus.Later(service + "; it is not started"));
+        return new Flag(cells[0], type, value, help, new FeatureStatus.Later(service + "; the service is not started"));
     }
 }

@@ -25,7 +25,7 @@ public final class VolumeCommand implements ServingCommand {
 
     private static final FlagTable FLAGS = FlagTable.of(Stream.of(
                     VolumeFlags.SHARED, VolumeFlags.ALONE,
-                    List.of(VolumeFlags.UNTRUSTED_ENDPOINTS.later("remote storage; filers read it")), ProcessFlags.ALL)
+                    List.of(VolumeFlags.UNTRUSTED_ENDPOINTS.later("remote storage access from volume servers; filers read remote storage directly")), ProcessFlags.ALL)
             .flatMap(List<Flag>::stream)
             .toList());
 
@@ -41,14 +41,14 @@ public final class VolumeCommand implements ServingCommand {
 
     @Override
     public String summary() {
-        return "store files in volumes";
+        return "start a volume server";
     }
 
     @Override
     public String description() {
         return """
-                The volume server keeps files in the volumes of one machine and serves them over HTTP. It reports to the
-                masters, and serves what it has whether or not one of them answers.""";
+                The volume server stores files in local volumes and serves them over HTTP. It sends heartbeats to the
+                masters, and keeps serving its data even if no master is reachable.""";
     }
 
     @Override

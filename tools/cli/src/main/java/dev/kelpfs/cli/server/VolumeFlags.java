@@ -8,50 +8,49 @@ final class VolumeFlags {
     /** Flags of a volume server, which {@code server} has with the prefix {@code volume.}. */
     static final List<Flag> SHARED = List.of(
             Flag.integer("port", 8080, "HTTP port"),
-            Flag.integer("port.grpc", 0, "gRPC port; 0 is the HTTP port plus 10000"),
-            Flag.integer("port.public", 0, "a second, read-only HTTP port; 0 for none"),
-            Flag.text("id", "", "lasting name of this server; empty is ip:port"),
-            Flag.text("publicUrl", "", "address for clients; empty for ip:port.public"),
-            Flag.text("max", "8", "volumes per directory, as in 8,100; 0 derives them from the free space"),
-            Flag.text("disk", "", "disk type per directory, as in hdd,ssd"),
-            Flag.text("tags", "", "tags per directory: commas between directories, colons between tags"),
-            Flag.text("minFreeSpacePercent", "1", "older form of the next flag, in percent"),
-            Flag.text("minFreeSpace", "", "minimum free space, below which a directory becomes read-only: percent up to 100, or"
-                    + " bytes as in 10GiB"),
+            Flag.integer("port.grpc", 0, "gRPC port; 0 means the HTTP port plus 10000"),
+            Flag.integer("port.public", 0, "additional read-only HTTP port; 0 disables it"),
+            Flag.text("id", "", "stable server id; defaults to ip:port"),
+            Flag.text("publicUrl", "", "address advertised to clients; defaults to ip:port.public"),
+            Flag.text("max", "8", "maximum volumes per directory, e.g. 8,100; 0 derives the limit from free space"),
+            Flag.text("disk", "", "disk type per directory, e.g. hdd,ssd"),
+            Flag.text("tags", "", "tags per directory; separate directories with commas and tags with colons"),
+            Flag.text("minFreeSpacePercent", "1", "legacy form of the next flag, in percent"),
+            Flag.text("minFreeSpace", "", "minimum free space, below which a directory becomes read-only: a percentage up to 100, or a" + " size such as 10GiB"),
             Flag.text("dir.idx", "", "separate directory for index files"),
-            Flag.text("index", "memory", "where the index lives: memory, leveldb, leveldbMedium, leveldbLarge"),
-            Flag.integer("index.leveldbTimeout", 0, "hours of idleness after which an index is unloaded; 0 is never")
-                    .later("unloading of indexes; they stay in memory"),
-            Flag.text("readMode", "proxy", "a read of a volume that is elsewhere: local, proxy or redirect"),
-            Flag.integer("fileSizeLimitMB", 256, "larger uploads are refused"),
-            Flag.integer("concurrentUploadLimitMB", 0, "limit of bytes in running uploads; further uploads wait; 0 is no limit"),
-            Flag.integer("concurrentDownloadLimitMB", 0, "limit of bytes in running downloads; further downloads wait; 0 is no limit"),
-            Flag.duration("inflightUploadDataTimeout", "1m", "maximum time that an upload waits at the limit"),
-            Flag.duration("inflightDownloadDataTimeout", "1m", "maximum time that a download waits at the limit"),
-            Flag.toggle("hasSlowRead", true, "accepted for compatibility: slow readers never block writers here"),
-            Flag.integer("readBufferSizeMB", 4, "accepted for compatibility: reads need no such buffer here"),
-            Flag.integer("compactionMBps", 0, "read rate limit of a vacuum; 0 for none"),
-            Flag.integer("maintenanceMBps", 0, "read rate limit of volume.scrub; 0 for none"),
-            Flag.integer("scrubMBps", 5, "read rate of the weekly check that restores damaged files; 0 for none"),
-            Flag.toggle("fsync", false, "sync every write and deletion before it is acknowledged, requested or not"),
-            Flag.toggle("warmUp", true, "send small requests to itself in the first seconds, so that those of users are fast"),
-            Flag.integer("preStopSeconds", 8, "how long requests are served after deregistering at the master; the stop waits no longer"),
-            Flag.toggle("images.fix.orientation", false, "rotate JPEG uploads as their EXIF orientation says"),
-            Flag.toggle("pprof", false, "profiling over HTTP").later("profiling over HTTP; use jcmd and Flight Recorder"));
+            Flag.text("index", "memory", "index type: memory, leveldb, leveldbMedium, leveldbLarge"),
+            Flag.integer("index.leveldbTimeout", 0, "idle hours before an index is unloaded; 0 means never")
+                    .later("index unloading; indexes stay in memory"),
+            Flag.text("readMode", "proxy", "how to handle reads of non-local volumes: local, proxy or redirect"),
+            Flag.integer("fileSizeLimitMB", 256, "maximum upload size; larger uploads are rejected"),
+            Flag.integer("concurrentUploadLimitMB", 0, "limit on in-flight upload bytes; further uploads wait; 0 means unlimited"),
+            Flag.integer("concurrentDownloadLimitMB", 0, "limit on in-flight download bytes; further downloads wait; 0 means unlimited"),
+            Flag.duration("inflightUploadDataTimeout", "1m", "maximum time an upload waits when the limit is reached"),
+            Flag.duration("inflightDownloadDataTimeout", "1m", "maximum time a download waits when the limit is reached"),
+            Flag.toggle("hasSlowRead", true, "accepted for compatibility; slow readers never block writers in Kelp"),
+            Flag.integer("readBufferSizeMB", 4, "accepted for compatibility; Kelp does not need a read buffer"),
+            Flag.integer("compactionMBps", 0, "read rate limit for vacuum; 0 means unlimited"),
+            Flag.integer("maintenanceMBps", 0, "read rate limit for volume.scrub; 0 means unlimited"),
+            Flag.integer("scrubMBps", 5, "read rate of the weekly scrub that repairs corrupt files; 0 disables it"),
+            Flag.toggle("fsync", false, "fsync every write and delete before acknowledging it, even if the client did not request it"),
+            Flag.toggle("warmUp", true, "warm up with small internal requests after startup, so that the first client requests are fast"),
+            Flag.integer("preStopSeconds", 8, "seconds to keep serving after deregistering from the master; also bounds the shutdown wait"),
+            Flag.toggle("images.fix.orientation", false, "rotate uploaded JPEGs according to their EXIF orientation"),
+            Flag.toggle("pprof", false, "enable HTTP profiling").later("HTTP profiling; use jcmd and Flight Recorder"));
 
     /** The name has the prefix {@code volume.} in both commands. */
     static final Flag UNTRUSTED_ENDPOINTS = Flag.toggle(
-                    "volume.allowUntrustedRemoteEndpoints", false, "remote storages may be in any network");
+                    "volume.allowUntrustedRemoteEndpoints", false, "allow remote storage endpoints on any network");
 
     /** Flags that only {@code weed volume} has, beside those of every server. */
     static final List<Flag> ALONE = List.of(
-            Flag.text("master", "localhost:9333", "masters, as in a:9333,b:9333"),
-            Flag.text("mserver", "", "older name of -master"),
-            Flag.text("dir", "", "data directories, as in /a,/b; empty is the system's temporary directory"),
+            Flag.text("master", "localhost:9333", "master addresses, e.g. a:9333,b:9333"),
+            Flag.text("mserver", "", "legacy alias for -master"),
+            Flag.text("dir", "", "data directories, e.g. /a,/b; defaults to the system temp directory"),
             Flag.text("dataCenter", "", "data center of this server"),
             Flag.text("rack", "", "rack of this server"),
-            Flag.integer("idleTimeout", 30, "seconds after which an idle connection is closed"),
-            Flag.integer("pulseSeconds", 5, "accepted for compatibility").later("pulse other than 5 seconds"));
+            Flag.integer("idleTimeout", 30, "idle connection timeout, in seconds"),
+            Flag.integer("pulseSeconds", 5, "accepted for compatibility").later("heartbeat interval other than 5 seconds"));
 
     private VolumeFlags() {}
 }

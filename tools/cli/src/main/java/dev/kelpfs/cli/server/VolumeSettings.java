@@ -82,7 +82,7 @@ final class VolumeSettings {
         String kind = flags.text("index");
         return kind.equals(INDEX_KINDS.getFirst())
                 ? Optional.empty()
-                : Optional.of("-" + flags.name("index") + "=" + kind + ": indexes live in memory in this release");
+                : Optional.of("-" + flags.name("index") + "=" + kind + ": indexes are kept in memory in this release");
     }
 
     private void checkIndexKind() throws StartException {

@@ -29,15 +29,15 @@ public final class WebDavCommand implements ServingCommand {
 
     @Override
     public String summary() {
-        return "start a WebDAV server for a filer that runs already";
+        return "start a WebDAV server for a running filer";
     }
 
     @Override
     public String description() {
         return """
-                Desktops open http://localhost:7333/ as a network folder, and rclone, curl and others store files there. Programs on
-                this machine need no login until there are identities; others use an access key of S3 as name and password, over
-                TLS. weed server -webdav has the filer in the same process, which is faster.""";
+                Mount http://localhost:7333/ as a network folder, or use a client such as rclone or curl. Local clients
+                need no login until identities are configured; remote clients use an S3 access key and secret key as the
+                username and password, over TLS. weed server -webdav runs the filer in the same process, which is faster.""";
     }
 
     @Override

@@ -36,11 +36,11 @@ public final class WeedShellCommand implements Command {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private static final FlagTable FLAGS = FlagTable.of(List.of(
-            Flag.text("master", "", "addresses of masters; empty for those of -cluster, else " + DEFAULT_MASTER),
-            Flag.text("cluster", "", "name of a cluster in shell.toml; empty for the one that cluster.default names"),
-            Flag.text("filerGroup", "", "group of the filers that commands are about"),
-            Flag.text("filer", "", "address of the filer for fs commands; empty for one that the masters know"),
-            Flag.toggle("debug", false, "show log lines and the addresses that are used")));
+            Flag.text("master", "", "master addresses; defaults to the masters of -cluster, or " + DEFAULT_MASTER),
+            Flag.text("cluster", "", "cluster name in shell.toml; defaults to cluster.default"),
+            Flag.text("filerGroup", "", "filer group that commands operate on"),
+            Flag.text("filer", "", "filer address for fs commands; defaults to a filer registered with the masters"),
+            Flag.toggle("debug", false, "show log output and the addresses in use")));
 
     @Override
     public String name() {
@@ -54,20 +54,20 @@ public final class WeedShellCommand implements Command {
 
     @Override
     public String summary() {
-        return "interactive administration";
+        return "run the interactive admin shell";
     }
 
     @Override
     public String description() {
         return """
-                At a terminal it shows a prompt, completes names by tab and keeps a history; "help" lists the commands.
-                Otherwise it reads commands from stdin, one a line or with ; between them:
+                On a terminal, shows a prompt with tab completion and history; "help" lists the commands.
+                Otherwise, reads commands from stdin, one per line or separated by semicolons:
 
                     echo "lock; volume.vacuum -garbageThreshold=0.1; unlock" | weed shell
 
-                A command that fails says why on stderr and does not stop those after it. Ends with 0 if every command was
-                done, else with 1. Each command looks for a master for half a minute. A server that does not answer is named after ten
-                seconds, one that hangs in the middle of long work after a minute.""";
+                A failed command prints an error to stderr and does not stop later commands. Exits with 0 if all commands
+                succeeded, otherwise 1. Each command waits up to 30 seconds for a master. An unresponsive server is
+                reported after 10 seconds, or after a minute if it hangs during a long-running operation.""";
     }
 
     @Override
@@ -103,7 +103,7 @@ public final class WeedShellCommand implements Command {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
                 RpcRuntime runtime = RpcRuntime.start(1, threads);
                 RpcChannels channels = new RpcChannels(runtime, tls)) {
-            boolean done = new Shell(options, shellContext, channels, System.getProperty("user.name", "somebody")).run();
+            boolean done = new Shell(options, shellContext, channels, System.getProperty("user.name", "unknown")).run();
             // An interactive user has seen the errors, so the exit code is 0.
             return done || interactive ? ExitCode.OK : ExitCode.FAILED;
         } catch (IOException failed) {
@@ -120,7 +120,7 @@ public final class WeedShellCommand implements Command {
             String text = given.isEmpty()
                     ? ShellConfiguration.masters(configuration, invocation.flags().text("cluster")).orElse(DEFAULT_MASTER) : given;
             List<ServerAddress> masters = ServerAddress.parseList(text);
-            if (masters.isEmpty()) throw new StartException("-master names no master, got \"" + text + "\"");
+            if (masters.isEmpty()) throw new StartException("-master contains no address, got \"" + text + "\"");
             return masters;
         } catch (ConfigurationException incomplete) {
             throw new StartException(String.valueOf(incomplete.getMessage()), incomplete);

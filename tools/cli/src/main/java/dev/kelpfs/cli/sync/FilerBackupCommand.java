@@ -33,20 +33,20 @@ import java.util.stream.Stream;
 /** {@code weed filer.backup}. Source: docs/protocol/command-line.md, Commands. */
 public final class FilerBackupCommand implements Command {
     private static final List<Flag> OWN_FLAGS = List.of(
-            Flag.text("filer", "localhost:8888", "address of the filer"),
-            Flag.text("filerPath", "/", "directory that is backed up"),
-            Flag.text("filerExcludePaths", "", "directories whose contents are left out, comma separated"),
-            Flag.text("filerExcludeFileNames", "", "names of files that are left out, with * and ?, comma separated"),
-            Flag.text("filerExcludePathPatterns", "", "names of files and directories that are left out, with * and ?, comma separated"),
-            Flag.text("filerExcludeFileName", "", "older: a regular expression for names of files that are left out"),
+            Flag.text("filer", "localhost:8888", "filer address"),
+            Flag.text("filerPath", "/", "directory to back up"),
+            Flag.text("filerExcludePaths", "", "comma-separated directories whose contents are excluded"),
+            Flag.text("filerExcludeFileNames", "", "comma-separated file name patterns to exclude; supports * and ?"),
+            Flag.text("filerExcludePathPatterns", "", "comma-separated file and directory name patterns to exclude; supports * and ?"),
+            Flag.text("filerExcludeFileName", "", "legacy: regular expression for file names to exclude"),
             Flag.toggle("filerProxy", false, "read data through the filer"),
             Flag.toggle("doDeleteFiles", false, "also apply deletions to the backup"),
-            Flag.duration("timeAgo", "0s", "start with changes of this age, instead of at the stored offset"),
-            Flag.toggle("initialSnapshot", false, "begin in an empty directory, although the filer knows a backup there"),
-            Flag.integer("retentionDays", 0, "remove dated directories that are older").refused("removal of old dated directories"),
-            Flag.toggle("disableErrorRetry", false, "no effect: what fails is logged, does not hold up others, and is tried again"),
-            Flag.toggle("ignore404Error", true, "no effect: as with -disableErrorRetry"),
-            Flag.toggle("debug", false, "print changes").later("printing of changes; see filer.meta.tail"));
+            Flag.duration("timeAgo", "0s", "start from changes this long ago instead of the saved offset"),
+            Flag.toggle("initialSnapshot", false, "start over in an empty directory, even if the filer has a backup recorded for it"),
+            Flag.integer("retentionDays", 0, "remove dated directories older than this many days").refused("cleanup of old dated directories"),
+            Flag.toggle("disableErrorRetry", false, "no effect; failures are always logged and retried without blocking other files"),
+            Flag.toggle("ignore404Error", true, "no effect; see -disableErrorRetry"),
+            Flag.toggle("debug", false, "print changes").later("change printing; see filer.meta.tail"));
 
     private static final FlagTable FLAGS = FlagTable.of(Stream.concat(OWN_FLAGS.stream(), FollowerRun.FLAGS.stream()).toList());
 
@@ -62,22 +62,22 @@ public final class FilerBackupCommand implements Command {
 
     @Override
     public String summary() {
-        return "copy a filer's files continuously";
+        return "continuously back up a filer's files";
     }
 
     @Override
     public String description() {
         return """
-                Copies the files of a filer to the sink that replication.toml enables: first all existing files, then each change,
-                until it is stopped. The next start continues at the stored offset. A backup in a directory has plain files with
-                their names; weed filer.copy restores them.
+                Copies a filer's files to the sink enabled in replication.toml: first all existing files, then every change,
+                until stopped. After a restart it resumes from the saved offset. A local backup contains plain files under
+                their original names; restore them with weed filer.copy.
 
                     [sink.local]
                     enabled = true
                     directory = "/backup"
 
-                A file that cannot be copied does not block the others: it is logged with the reason and retried later. The
-                progress is logged every minute.""";
+                A file that cannot be copied does not block the others: the error is logged and it is retried later.
+                Progress is logged every minute.""";
     }
 
     @Override

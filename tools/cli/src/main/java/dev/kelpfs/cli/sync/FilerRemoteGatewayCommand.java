@@ -24,13 +24,13 @@ import java.util.stream.Stream;
 /** {@code weed filer.remote.gateway}. Source: docs/protocol/command-line.md, Other commands. */
 public final class FilerRemoteGatewayCommand implements Command {
     private static final List<Flag> OWN_FLAGS = List.of(
-            Flag.text("filer", "localhost:8888", "address of the filer"),
-            Flag.text("createBucketAt", "", "remote storage at which buckets are made; empty for the only one"),
-            Flag.toggle("createBucketWithRandomSuffix", true, "add a random number to names of remote buckets, as many names are taken"),
-            Flag.text("include", "", "names of new buckets that get a remote one, with * and ?, comma separated; empty for all"),
-            Flag.text("exclude", "", "names of new buckets that get none, likewise"),
+            Flag.text("filer", "localhost:8888", "filer address"),
+            Flag.text("createBucketAt", "", "remote storage to create buckets in; optional if only one is configured"),
+            Flag.toggle("createBucketWithRandomSuffix", true, "append a random number to remote bucket names to avoid name collisions"),
+            Flag.text("include", "", "comma-separated name patterns of new buckets to mirror; supports * and ?; defaults to all"),
+            Flag.text("exclude", "", "comma-separated name patterns of new buckets to skip; supports * and ?"),
             Flag.toggle("filerProxy", false, "read data through the filer"),
-            Flag.duration("timeAgo", "0s", "start with changes of this age, instead of at the stored offset"));
+            Flag.duration("timeAgo", "0s", "start from changes this long ago instead of the saved offset"));
     private static final FlagTable FLAGS = FlagTable.of(Stream.concat(OWN_FLAGS.stream(), FollowerRun.FLAGS.stream()).toList());
 
     @Override
@@ -45,17 +45,17 @@ public final class FilerRemoteGatewayCommand implements Command {
 
     @Override
     public String summary() {
-        return "make remote buckets for new buckets, and write their changes back";
+        return "create remote buckets for new buckets and write changes back to them";
     }
 
     @Override
     public String description() {
         return """
-                Makes a bucket at a remote storage for each new bucket of the filer, and writes what is changed in mounted buckets back,
-                until it is stopped. It may be stopped at any time: the next start goes on there. remote.configure in weed shell
-                defines storages.
+                Creates a remote bucket for each new bucket on the filer and writes back changes in mounted buckets,
+                until stopped. It can be stopped at any time and resumes where it left off. Define remote storage with
+                remote.configure in weed shell.
 
-                Buckets that exist already and are not mounted are left alone. If a bucket is deleted here, its remote one stays.""";
+                Existing buckets that are not mounted are ignored. Deleting a local bucket does not delete the remote one.""";
     }
 
     @Override

@@ -23,12 +23,12 @@ import java.util.stream.Stream;
 public final class FilerRemoteSyncCommand implements Command {
     private static final Duration CHECK = Duration.ofSeconds(5);
     private static final List<Flag> OWN_FLAGS = List.of(
-            Flag.text("filer", "localhost:8888", "address of the filer"),
+            Flag.text("filer", "localhost:8888", "filer address"),
             Flag.text("dir", "", "mounted directory"),
-            Flag.text("storageClass", "", "storage class of objects")
-                    .refused("storage class for one run; set s3.storage_class in remote.configure"),
+            Flag.text("storageClass", "", "object storage class")
+                    .refused("per-run storage class; set s3.storage_class in remote.configure"),
             Flag.toggle("filerProxy", false, "read data through the filer"),
-            Flag.duration("timeAgo", "0s", "start with changes of this age, instead of at the stored offset"));
+            Flag.duration("timeAgo", "0s", "start from changes this long ago instead of the saved offset"));
 
     private static final FlagTable FLAGS = FlagTable.of(Stream.concat(OWN_FLAGS.stream(), FollowerRun.FLAGS.stream()).toList());
 
@@ -50,10 +50,10 @@ public final class FilerRemoteSyncCommand implements Command {
     @Override
     public String description() {
         return """
-                Writes what is changed in a directory that remote.mount made back to its bucket, until it is stopped or the
-                directory is unmounted. It may be stopped at any time: the next start writes back what was changed meanwhile.
+                Writes changes in a directory mounted with remote.mount back to its bucket, until it is stopped or the
+                directory is unmounted. It can be stopped at any time and catches up after a restart.
 
-                An object that was replaced by another program is not deleted.""";
+                An object that another client has overwritten is not deleted.""";
     }
 
     @Override
@@ -83,7 +83,7 @@ public final class FilerRemoteSyncCommand implements Command {
     private static void stopWhenUnmounted(ProcessContext context, ToolRun tool, WriteBack writeBack) {
         try {
             while (isMounted(writeBack)) context.ticker().sleep(CHECK);
-            tool.say("the directory is not mounted any more");
+            tool.say("the directory is no longer mounted");
             context.signals().stop();
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();

@@ -43,15 +43,15 @@ public final class FilerReplicateCommand implements Command {
 
     @Override
     public String summary() {
-        return "copy files that changed, as Kafka tells";
+        return "replicate file changes from a Kafka topic";
     }
 
     @Override
     public String description() {
         return """
-                Reads the changes that a filer has sent to the topic of notification.toml, and copies the files to the sink that
-                replication.toml enables. Where the filer can be reached, filer.backup does the same without Kafka, and also copies
-                the files that were there before.""";
+                Consumes the changes that a filer publishes to the topic in notification.toml and copies the files to the
+                sink enabled in replication.toml. If the filer is reachable, filer.backup does the same without Kafka and
+                also copies existing files.""";
     }
 
     @Override
@@ -72,7 +72,7 @@ public final class FilerReplicateCommand implements Command {
             ServerAddress source = source(configuration);
             Chosen chosen = SinkSettings.choose(configuration, invocation.context().disk().get(), invocation.context().files());
             String directory = configuration.text(SOURCE + ".directory", "/");
-            if (!directory.startsWith("/")) throw new ConfigurationException(SOURCE + ".directory must begin with /, got " + directory);
+            if (!directory.startsWith("/")) throw new ConfigurationException(SOURCE + ".directory must start with /, got " + directory);
             Backup.Options options = new Backup.Options(
                     directory, configuration.texts(SOURCE + ".excludeDirectories"), path -> false, true,
                     chosen.isDated() ? Optional.of(ZoneId.systemDefault()) : Optional.empty(),
@@ -94,13 +94,13 @@ public final class FilerReplicateCommand implements Command {
         int colon = text.lastIndexOf(':');
         String ports = text.substring(colon + 1);
         try {
-            if (colon < 1) throw new IllegalArgumentException("there is no port");
+            if (colon < 1) throw new IllegalArgumentException("missing port");
             if (ports.contains(".")) return ServerAddress.parse(text);
             int port = Integer.parseInt(ports);
             return ServerAddress.parse(text.substring(0, colon) + ":" + (port > GRPC_DISTANCE ? port - GRPC_DISTANCE : port) + "." + port);
         } catch (IllegalArgumentException wrong) {
             throw new ConfigurationException(
-                    SOURCE + ".grpcAddress must be the address of the filer for gRPC, as in localhost:18888, got \"" + text + "\"", wrong);
+                    SOURCE + ".grpcAddress must be the filer's gRPC address, e.g. localhost:18888, got \"" + text + "\"", wrong);
         }
     }
 }

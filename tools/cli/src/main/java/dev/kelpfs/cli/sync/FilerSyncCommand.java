@@ -26,36 +26,36 @@ import java.util.Optional;
 public final class FilerSyncCommand implements Command {
     private static final int MAX_PARALLEL = 1024;
     private static final int USUAL_PARALLEL = 32;
-    private static final String PLACEMENT = "placement by this program; rules of the filer (fs.configure) place the data";
+    private static final String PLACEMENT = "placement options for this command; use filer storage rules (fs.configure)";
 
     private static final FlagTable FLAGS = FlagTable.of(allFlags());
 
     private static List<Flag> allFlags() {
         List<Flag> flags = new ArrayList<>(List.of(
-                Flag.text("a", "", "address of a filer of cluster A"),
-                Flag.text("b", "", "address of a filer of cluster B"),
-                Flag.toggle("isActivePassive", false, "only apply the changes of A at B"),
-                Flag.integer("concurrency", USUAL_PARALLEL, "number of changes to apply in parallel, in each direction"),
-                Flag.integer("chunkConcurrency", USUAL_PARALLEL, "number of chunks to copy in parallel, in each direction"),
-                Flag.toggle("debug", false, "profiling").later("profiling by HTTP"),
-                Flag.integer("debug.port", 6060, "port for profiling").later("profiling by HTTP"),
-                Flag.text("cpuprofile", "", "file for a profile").later("profiles of Go"),
-                Flag.text("memprofile", "", "file for a profile").later("profiles of Go")));
+                Flag.text("a", "", "filer address of cluster A"),
+                Flag.text("b", "", "filer address of cluster B"),
+                Flag.toggle("isActivePassive", false, "replicate one way only, from A to B"),
+                Flag.integer("concurrency", USUAL_PARALLEL, "number of changes to apply in parallel, per direction"),
+                Flag.integer("chunkConcurrency", USUAL_PARALLEL, "number of chunks to copy in parallel, per direction"),
+                Flag.toggle("debug", false, "profiling").later("HTTP profiling"),
+                Flag.integer("debug.port", 6060, "profiling port").later("HTTP profiling"),
+                Flag.text("cpuprofile", "", "CPU profile output file").later("Go profiles"),
+                Flag.text("memprofile", "", "memory profile output file").later("Go profiles")));
         flags.addAll(FollowerRun.FLAGS);
         for (String side : List.of("a", "b")) {
             String name = side.toUpperCase(Locale.ROOT);
             flags.addAll(List.of(
-                    Flag.text(side + ".path", "/", "directory of " + name + " that takes part"),
-                    Flag.text(side + ".excludePaths", "", "directories of " + name + " whose contents are not read, comma separated"),
-                    Flag.integer(side + ".fromTsMs", 0, "apply the changes of " + name + " from this time on, in ms since 1970"),
-                    Flag.toggle(side + ".doDeleteFiles", true, "delete on " + name + " what was deleted on the other side"),
-                    Flag.text(side + ".security", "", "security.toml for " + name).refused("separate certificates for each side"),
-                    Flag.toggle(side + ".filerProxy", false, "read and write data of " + name + " through its filer"),
-                    Flag.toggle(side + ".debug", false, "print the changes of " + name).later("printing of changes; see filer.meta.tail"),
-                    Flag.text(side + ".replication", "", "copies of data written to " + name).refused(PLACEMENT),
-                    Flag.text(side + ".collection", "", "collection of data written to " + name).refused(PLACEMENT),
-                    Flag.integer(side + ".ttlSec", 0, "time to live of data written to " + name).refused(PLACEMENT),
-                    Flag.text(side + ".disk", "", "kind of disk for data written to " + name).refused(PLACEMENT)));
+                    Flag.text(side + ".path", "/", "directory to sync on " + name),
+                    Flag.text(side + ".excludePaths", "", "comma-separated directories on " + name + " whose contents are excluded"),
+                    Flag.integer(side + ".fromTsMs", 0, "replay changes on " + name + " starting at this time, in ms since the epoch"),
+                    Flag.toggle(side + ".doDeleteFiles", true, "apply deletions from the other cluster to " + name),
+                    Flag.text(side + ".security", "", "security.toml for " + name).refused("per-cluster certificates"),
+                    Flag.toggle(side + ".filerProxy", false, "read and write data on " + name + " through its filer"),
+                    Flag.toggle(side + ".debug", false, "print changes on " + name).later("change printing; see filer.meta.tail"),
+                    Flag.text(side + ".replication", "", "replication for data written to " + name).refused(PLACEMENT),
+                    Flag.text(side + ".collection", "", "collection for data written to " + name).refused(PLACEMENT),
+                    Flag.integer(side + ".ttlSec", 0, "TTL for data written to " + name).refused(PLACEMENT),
+                    Flag.text(side + ".disk", "", "disk type for data written to " + name).refused(PLACEMENT)));
         }
         return flags;
     }
@@ -72,18 +72,18 @@ public final class FilerSyncCommand implements Command {
 
     @Override
     public String summary() {
-        return "keep two clusters equal in both directions";
+        return "continuously sync two clusters in both directions";
     }
 
     @Override
     public String description() {
         return """
-                Applies each change of one cluster at the other, usually within a second, until it is stopped. It may run on any
-                machine and be stopped at any time: the next start continues at the stored offset. If a file was changed in both
-                clusters, the last change wins.
+                Replicates each cluster's changes to the other, usually within a second, until stopped. It can run on any
+                host and be stopped at any time; it resumes from the saved offset. If a file was changed in both
+                clusters, the last write wins.
 
-                A file that cannot be copied does not block the others: it is logged with the reason and retried later. The
-                progress of each direction is logged every minute; -o=json prints it every 10 seconds, and -metricsPort has metrics.""";
+                A file that cannot be copied does not block the others: the error is logged and it is retried later.
+                Progress is logged per direction every minute; -o=json prints it every 10 seconds; -metricsPort serves metrics.""";
     }
 
     @Override

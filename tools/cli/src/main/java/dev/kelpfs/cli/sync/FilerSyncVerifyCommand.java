@@ -30,16 +30,16 @@ import java.util.function.Consumer;
 /** {@code weed filer.sync.verify}. Source: docs/protocol/command-line.md, Commands. */
 public final class FilerSyncVerifyCommand implements Command {
     private static final FlagTable FLAGS = FlagTable.of(List.of(
-            Flag.text("a", "", "address of a filer of cluster A"),
-            Flag.text("b", "", "address of a filer of cluster B"),
-            Flag.text("a.path", "/", "directory of A"),
-            Flag.text("b.path", "/", "directory of B"),
-            Flag.text("a.security", "", "security.toml for A").refused("separate certificates for each side"),
-            Flag.text("b.security", "", "security.toml for B").refused("separate certificates for each side"),
-            Flag.toggle("isActivePassive", false, "B may have more than A"),
-            Flag.duration("modifiedTimeAgo", "0s", "leave out files that were modified within this time"),
-            Flag.toggle("repair", false, "make both sides equal: the later change of each path wins"),
-            Flag.toggle("jsonOutput", false, "one JSON object a line")));
+            Flag.text("a", "", "filer address of cluster A"),
+            Flag.text("b", "", "filer address of cluster B"),
+            Flag.text("a.path", "/", "directory to compare on A"),
+            Flag.text("b.path", "/", "directory to compare on B"),
+            Flag.text("a.security", "", "security.toml for A").refused("per-cluster certificates"),
+            Flag.text("b.security", "", "security.toml for B").refused("per-cluster certificates"),
+            Flag.toggle("isActivePassive", false, "allow files that exist only on B"),
+            Flag.duration("modifiedTimeAgo", "0s", "skip files modified within this duration"),
+            Flag.toggle("repair", false, "reconcile both sides; the latest change to each path wins"),
+            Flag.toggle("jsonOutput", false, "print one JSON object per line")));
 
     @Override
     public String name() {
@@ -59,13 +59,13 @@ public final class FilerSyncVerifyCommand implements Command {
     @Override
     public String description() {
         return """
-                Compares names, sizes and digests of all files of two clusters, without reading their data, and prints what differs.
-                Files that are still on their way differ too; -modifiedTimeAgo leaves out files that changed recently.
+                Compares the names, sizes and digests of all files in two clusters without reading data, and prints differences.
+                Files still being replicated also show up as differences; use -modifiedTimeAgo to skip recent changes.
 
-                With -repair, what differs is then made equal, and compared again. The later change stays, also if it is a deletion; the
-                filers remember changes for 30 days. With -isActivePassive, B gets what A has, and nothing is deleted.
+                With -repair, differences are reconciled and verified again. The latest change wins, even if it is a deletion;
+                filers retain changes for 30 days. With -isActivePassive, files are copied from A to B and nothing is deleted.
 
-                Ends with 0 if both are equal, else with 2; with 1 if a filer did not answer.""";
+                Exits with 0 if the clusters match, 2 if they differ, and 1 if a filer did not respond.""";
     }
 
     @Override
@@ -115,7 +115,7 @@ public final class FilerSyncVerifyCommand implements Command {
     }
 
     private static Summary compare(Invocation invocation, Verification verification) throws IOException {
-        try (Progress progress = invocation.progress("comparing", "names")) {
+        try (Progress progress = invocation.progress("comparing", "entries")) {
             return verification.watchedBy(() -> progress.add(1, 0)).run();
         }
     }
@@ -132,9 +132,8 @@ public final class FilerSyncVerifyCommand implements Command {
     }
 
     private static String text(Summary summary) {
-        StringBuilder text = new StringBuilder("Summary: " + summary.directories() + " directories and " + summary.files()
-                + " files are on both sides");
-        if (summary.recent() > 0) text.append(", ").append(summary.recent()).append(" recently changed files were left out");
+        StringBuilder text = new StringBuilder("Summary: " + summary.directories() + " directories and " + summary.files() + " files exist on both sides");
+        if (summary.recent() > 0) text.append(", ").append(summary.recent()).append(" recently modified files skipped");
         for (Kind kind : Kind.values()) text.append(", ").append(kind).append(' ').append(count(summary, kind));
         return text.toString();
     }

@@ -35,9 +35,9 @@ final class FollowerRun {
     private static final int MAX_MEBIBYTES = 1 << 20;
 
     static final List<Flag> FLAGS = List.of(
-            Flag.integer("maxMBps", 0, "most MiB to copy per second, in each direction; 0 for no limit"),
-            Flag.integer("metricsPort", 0, "port of /metrics for Prometheus; 0 for none"),
-            Flag.text("metricsIp", "", "address of the metrics port; empty for every address"),
+            Flag.integer("maxMBps", 0, "bandwidth limit in MiB/s, per direction; 0 means unlimited"),
+            Flag.integer("metricsPort", 0, "port for the Prometheus /metrics endpoint; 0 disables it"),
+            Flag.text("metricsIp", "", "bind address for the metrics port; defaults to all interfaces"),
             OutputForm.FLAG);
 
     private FollowerRun() {}
@@ -65,7 +65,7 @@ final class FollowerRun {
         try (HttpRuntime http = port == 0 ? null : HttpRuntime.start(1, context.clock(), context.ticker());
                 HttpServer metrics = http == null ? null : serve(http, invocation.flags().text("metricsIp"), (int) port, status)) {
             status.get().forEach(each -> tool.say("following " + each.name()));
-            if (metrics != null) tool.say("metrics are at port " + metrics.port());
+            if (metrics != null) tool.say("serving metrics on port " + metrics.port());
             Thread printing = Thread.ofVirtual().start(isJson ? () -> print(context, status) : () -> showFirstCopy(invocation, status));
             Thread reporting = Thread.ofVirtual().start(new FollowerReports(invocation, tool, followers)::run);
             context.signals().take(() -> { });
@@ -83,7 +83,7 @@ final class FollowerRun {
     private static boolean isComplete(ToolRun tool, List<FollowerStatus> all) {
         List<FollowerStatus> incomplete = all.stream().filter(each -> each.failed() > 0).toList();
         for (FollowerStatus each : incomplete) {
-            tool.say(each.name() + ": " + each.failed() + " paths are missing or old there, such as " + each.examples().stream()
+            tool.say(each.name() + ": " + each.failed() + " paths are missing or stale on the target, including " + each.examples().stream()
                     .limit(MOST_NAMED).map(path -> path.path() + " (" + path.reason() + ")").collect(Collectors.joining("; ")));
         }
         return incomplete.isEmpty();
@@ -112,7 +112,7 @@ final class FollowerRun {
     private static void showFirstCopy(Invocation invocation, Supplier<List<FollowerStatus>> status) {
         List<FollowerStatus> now = status.get();
         if (now.stream().noneMatch(FollowerStatus::isFirstCopy)) return;
-        try (Progress progress = invocation.progress("copying what is there", "names")) {
+        try (Progress progress = invocation.progress("copying existing files", "entries")) {
             for (; now.stream().anyMatch(FollowerStatus::isFirstCopy); now = status.get()) {
                 progress.counted(now.stream().mapToLong(FollowerStatus::applied).sum());
                 invocation.context().ticker().sleep(BETWEEN_LOOKS);

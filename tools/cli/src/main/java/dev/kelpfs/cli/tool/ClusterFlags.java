@@ -14,11 +14,11 @@ import java.util.List;
 /** Flags of the tools that are clients of a cluster, and the client options made from them. */
 public final class ClusterFlags {
     public static final Flag MASTER =
-            Flag.text("master", "localhost:9333", "masters, comma separated; one is enough, all are better");
-    public static final Flag COLLECTION = Flag.text("collection", "", "collection that the files belong to");
+            Flag.text("master", "localhost:9333", "comma-separated master addresses; one is enough, but listing all is recommended");
+    public static final Flag COLLECTION = Flag.text("collection", "", "collection to store the files in");
     public static final Flag REPLICATION =
-            Flag.text("replication", "", "copies of a file, as in 001; empty leaves it to the master");
-    public static final Flag DISK = Flag.text("disk", "", "kind of disk: hdd, ssd, or a tag of yours; empty for any hard disk");
+            Flag.text("replication", "", "replication, e.g. 001; defaults to the master's setting");
+    public static final Flag DISK = Flag.text("disk", "", "disk type: hdd, ssd or a custom tag; defaults to hdd");
 
     private ClusterFlags() {}
 

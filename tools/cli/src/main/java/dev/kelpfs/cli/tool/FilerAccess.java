@@ -97,7 +97,7 @@ public final class FilerAccess {
                     filer.close();
                     throw failed;
                 }
-                if (attempt == 0) tool.say("waits for the filer: " + failed.getMessage());
+                if (attempt == 0) tool.say("waiting for the filer: " + failed.getMessage());
             }
         }
     }
@@ -116,7 +116,7 @@ public final class FilerAccess {
 
     private static String checked(String flag, String path) throws WrongArgumentsException {
         if (path.startsWith("/")) return path;
-        throw new WrongArgumentsException("-" + flag + ": a path begins with /, got \"" + path + "\"");
+        throw new WrongArgumentsException("-" + flag + ": path must start with /, got \"" + path + "\"");
     }
 
     /** The items of a comma separated list, without spaces around them. */

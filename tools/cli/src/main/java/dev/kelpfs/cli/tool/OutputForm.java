@@ -8,7 +8,7 @@ public enum OutputForm {
     TEXT,
     JSON;
 
-    public static final Flag FLAG = Flag.text("o", "text", "form of the report: text or json");
+    public static final Flag FLAG = Flag.text("o", "text", "output format: text or json");
 
     public static OutputForm of(Invocation invocation) throws WrongArgumentsException {
         String text = invocation.flags().text(FLAG.name());

@@ -14,6 +14,6 @@ public final class OutwardLinks {
     /** @throws IOException if this is one; the message says what to do */
     public static void refuse(Path file, Path directory) throws IOException {
         if (!Files.isSymbolicLink(file) || file.toRealPath().startsWith(directory.toRealPath())) return;
-        throw new IOException("it is a link out of " + directory + "; name " + file.toRealPath() + " itself, too");
+        throw new IOException("symlink points outside " + directory + "; to include it, pass " + file.toRealPath() + " explicitly");
     }
 }

@@ -35,8 +35,7 @@ public final class VersionCommand implements Command {
 
     @Override
     public String description() {
-        return "Prints the largest volume, the protocol level of SeaweedFS that this release keeps to, the system and\n"
-                + "the processor. Which release of Kelp this is goes to stderr.";
+        return "Prints the maximum volume size, the SeaweedFS version that this release is compatible with, the" + " OS and\nthe architecture. The Kelp release is printed to stderr.";
     }
 
     @Override

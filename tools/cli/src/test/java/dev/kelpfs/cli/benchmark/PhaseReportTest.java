@@ -93,6 +93,6 @@ class PhaseReportTest {
     void aMissingListIsNamedBeforeAnyServerIsAsked() {
         FakeWorld world = new FakeWorld();
         assertThat(world.run("benchmark", "-readOnly", "-list=/nowhere/list.txt")).isEqualTo(ExitCode.FATAL);
-        assertThat(world.err()).contains("there is no list /nowhere/list.txt");
+        assertThat(world.err()).contains("id list /nowhere/list.txt does not exist");
     }
 }

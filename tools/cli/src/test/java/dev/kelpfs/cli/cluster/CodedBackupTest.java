@@ -58,7 +58,7 @@ class CodedBackupTest {
     private static void awaitShards(InProcessCluster cluster, StoredFiles files, int number) throws Exception {
         ClusterVolumes servers = new ClusterVolumes(List.of(cluster.masterAddress()), cluster.channels());
         long volume = Long.parseLong(files.volume());
-        Await.until("the master knows " + number + " shards", Await.LONGEST, () -> {
+        Await.until("the master lists " + number + " shards", Await.LONGEST, () -> {
             ClusterTopology topology = servers.topology();
             Coded coded = ClusterVolumes.coded(topology).get(volume);
             return !ClusterVolumes.holders(topology).containsKey(volume) && coded != null

@@ -78,11 +78,11 @@ class CodedDeletionsTest {
 
         deleteOnlyAt(other, ids.get(0));
         assertThat(status("DELETE", other, ids.get(0))).isEqualTo(404);
-        assertThat(status("GET", reader, ids.get(0))).as("after a request of HTTP").isEqualTo(404);
+        assertThat(status("GET", reader, ids.get(0))).as("after an HTTP request").isEqualTo(404);
 
         deleteOnlyAt(other, ids.get(1));
         stub(other).batchDelete(BatchDeleteRequest.newBuilder().addFileIds(ids.get(1)).setSkipCookieCheck(true).build());
-        assertThat(status("GET", reader, ids.get(1))).as("after a batch").isEqualTo(404);
+        assertThat(status("GET", reader, ids.get(1))).as("after a batch delete").isEqualTo(404);
     }
 
     /** With its last shard the old server gives up its journal. */

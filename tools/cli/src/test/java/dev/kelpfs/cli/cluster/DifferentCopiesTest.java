@@ -40,8 +40,8 @@ class DifferentCopiesTest {
             byte[] content = files.live().get(damaged);
 
             damage(one.data().resolve(files.volume() + ".dat"), content);
-            assertThat(get(files, one, damaged).body()).as("from the other copy").isEqualTo(content);
-            Await.until("the record is restored", Await.LONGEST,
+            assertThat(get(files, one, damaged).body()).as("served from the other replica").isEqualTo(content);
+            Await.until("the record is repaired", Await.LONGEST,
                     () -> Arrays.equals(get(files, one, damaged + OWN_COPY).body(), content));
 
             // A write that each copy has missed, and a deletion that a vacuum has removed from the index.
@@ -53,13 +53,13 @@ class DifferentCopiesTest {
             StoredFiles.vacuum(cluster, one, VolumeId.parse(files.volume()).bits());
             StoredFiles.vacuum(cluster, two, VolumeId.parse(files.volume()).bits());
             for (InProcessCluster.Node server : cluster.servers()) {
-                Await.until("both have both files", Await.LONGEST, () -> get(files, server, onlyOne + OWN_COPY).statusCode() == 200
+                Await.until("both replicas have both files", Await.LONGEST, () -> get(files, server, onlyOne + OWN_COPY).statusCode() == 200
                         && get(files, server, onlyTwo + OWN_COPY).statusCode() == 200);
                 Await.until("the deleted file is gone", Await.LONGEST, () -> get(files, server, deleted + OWN_COPY).statusCode() == 404);
             }
-            Await.until("the status page says so", Await.LONGEST, () -> {
+            Await.until("the status page reports it", Await.LONGEST, () -> {
                 String page = new String(files.send("GET", cluster.master() + "/", new byte[0]).body(), StandardCharsets.UTF_8);
-                return page.contains("Copies of volumes") && page.contains("copies are equal");
+                return page.contains("Replicated volumes") && page.contains("replicas are in sync");
             });
         }
     }
@@ -74,7 +74,7 @@ class DifferentCopiesTest {
             String last = files.freshId(FILES);
             files.post(lost.address(), last + ONLY_HERE, new byte[] {1});
             lost.stop();
-            Await.until("the copy is restored elsewhere", Await.LONGEST, () -> files.onDisk("\\.dat").size() == 3);
+            Await.until("the replica is recreated elsewhere", Await.LONGEST, () -> files.onDisk("\\.dat").size() == 3);
             // The copy that comes back has an older version of this one.
             InProcessCluster.Node other = holders(cluster, files).stream()
                     .filter(InProcessCluster.Node::isRunning).findFirst().orElseThrow();
@@ -83,12 +83,12 @@ class DifferentCopiesTest {
                     new byte[] {7, 8, 9}).statusCode() / 100 == 2);
             files.live().put(files.first(), new byte[] {7, 8, 9});
             lost.start();
-            Await.until("two copies are left", Await.LONGEST, () -> files.onDisk("\\.dat").size() == 2);
+            Await.until("two replicas remain", Await.LONGEST, () -> files.onDisk("\\.dat").size() == 2);
             for (InProcessCluster.Node server : holders(cluster, files)) {
                 Await.until(server.address() + " has the last file", Await.LONGEST,
                         () -> get(files, server, last + OWN_COPY).statusCode() == 200);
             }
-            files.awaitAsStored("after the surplus copy has gone");
+            files.awaitAsStored("after the surplus replica is removed");
         }
     }
 
@@ -108,9 +108,9 @@ class DifferentCopiesTest {
 
             InProcessCluster.Ended deleted = cluster.shell("lock; volume.delete -node=" + first.address() + at);
             assertThat(deleted.err()).isEmpty();
-            assertThat(deleted.out()).contains("is gone from " + first.address());
+            assertThat(deleted.out()).contains("removed volume " + files.volume() + " from " + first.address());
             assertThat(get(files, second, last).body()).containsExactly(1);
-            assertThat(cluster.shell("lock; volume.delete -node=" + second.address() + at).out()).contains("had the only copy");
+            assertThat(cluster.shell("lock; volume.delete -node=" + second.address() + at).out()).contains("held the only replica");
         }
     }
 

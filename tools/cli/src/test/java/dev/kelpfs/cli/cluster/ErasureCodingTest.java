@@ -81,8 +81,8 @@ class ErasureCodingTest {
             files.delete(holders.getLast().address(), files.first());
 
             holders.getFirst().start();
-            Await.until("the old copy is gone", Await.LONGEST, () -> files.onDisk("\\.dat").isEmpty());
-            files.assertAsStored("after the old copy came back");
+            Await.until("the stale replica is removed", Await.LONGEST, () -> files.onDisk("\\.dat").isEmpty());
+            files.assertAsStored("after the stale replica returned");
         }
     }
 
@@ -134,7 +134,7 @@ class ErasureCodingTest {
 
             List<InProcessCluster.Node> old = cluster.servers();
             for (int i = 5; i < 9; i++) cluster.startServer("v" + i, "rack");
-            Await.until("the master knows all servers", Await.LONGEST, () -> {
+            Await.until("all servers have registered", Await.LONGEST, () -> {
                 String known = cluster.shell("volume.list -o=json").out();
                 return cluster.servers().stream().allMatch(server -> known.contains(server.address()));
             });
@@ -179,10 +179,10 @@ class ErasureCodingTest {
 
             flip(first, stored.length / 50);
             files.assertAsStored("with a flipped bit");
-            Await.until("the shard is as it was", Await.LONGEST, () -> Arrays.equals(Files.readAllBytes(first), stored));
+            Await.until("the shard is repaired", Await.LONGEST, () -> Arrays.equals(Files.readAllBytes(first), stored));
             flip(first, stored.length / 40);
-            files.assertAsStored("with another one soon after");
-            Await.until("that is healed too", Await.LONGEST, () -> Arrays.equals(Files.readAllBytes(first), stored));
+            files.assertAsStored("with a second flipped bit");
+            Await.until("the shard is repaired again", Await.LONGEST, () -> Arrays.equals(Files.readAllBytes(first), stored));
 
             // Parity, which no read touches: only a scrub finds it.
             Path parity = files.onDisk("\\.ec11").getFirst();
@@ -190,7 +190,7 @@ class ErasureCodingTest {
             flip(parity, 17);
             InProcessCluster.Ended scrub = cluster.shell("lock; ec.scrub -details");
             assertThat(scrub.done()).as(scrub.err()).isTrue();
-            assertThat(scrub.out()).contains("shard 11 was damaged").contains("is restored");
+            assertThat(scrub.out()).contains("shard 11 was corrupt").contains("has been repaired");
             assertThat(Files.readAllBytes(parity)).isEqualTo(intact);
         }
     }
@@ -202,9 +202,9 @@ class ErasureCodingTest {
             StoredFiles files = StoredFiles.store(cluster, 20, "000", "");
             assertThat(cluster.shell("ec.encode -ratio=6+3 -apply=false -o=json -volumeId=" + files.volume()).out())
                     .contains("\"ratio\":\"6+3\",\"servers\":5,\"survives\":{\"servers\":1,");
-            assertThat(files.onDisk("\\.dat")).as("the volume, of which only a plan was made").hasSize(1);
+            assertThat(files.onDisk("\\.dat")).as("the plain volume after a dry run").hasSize(1);
             assertThat(cluster.shell("lock; ec.encode -ratio=6+3 -o=json -volumeId=" + files.volume()).out())
-                    .as("for programs").isEqualTo("[{\"volume\":" + files.volume() + ",\"done\":true,\"text\":\"\"}]\n");
+                    .as("JSON output").isEqualTo("[{\"volume\":" + files.volume() + ",\"done\":true,\"text\":\"\"}]\n");
             assertThat(files.onDisk(SHARDS)).hasSize(9);
             assertThat(cluster.shell("ec.check.replication").out()).contains("EC volumes are healthy.");
 
@@ -239,7 +239,7 @@ class ErasureCodingTest {
 
             InProcessCluster.Ended rebuild = cluster.shell("lock; ec.rebuild -apply");
             assertThat(rebuild.done()).as(rebuild.err()).isTrue();
-            assertThat(rebuild.out()).contains("serves " + shards.size() + " more shards again").doesNotContain("made");
+            assertThat(rebuild.out()).contains("recovered " + shards.size() + " unserved shards").doesNotContain("rebuilt");
             awaitShards(cluster, 14);
             files.assertAsStored("with all shards again");
         }
@@ -253,17 +253,17 @@ class ErasureCodingTest {
                 new EncodingSettings(Map.of("warm", ShardRatio.DEFAULT), 0, Duration.ofSeconds(5)));
         try (InProcessCluster cluster = fiveServers(directory, eager)) {
             StoredFiles files = StoredFiles.store(cluster, 5, "000", "warm");
-            Await.until("the first shards are made", Await.LONGEST, () -> !files.onDisk(SHARDS).isEmpty());
+            Await.until("the first shards are created", Await.LONGEST, () -> !files.onDisk(SHARDS).isEmpty());
             Await.until("the volume is encoded", Await.LONGEST, () -> files.onDisk("\\.dat").isEmpty());
             assertThat(files.onDisk(SHARDS)).hasSize(14);
 
             InProcessCluster.Node lost = cluster.servers().getFirst();
             lost.stop();
-            Await.until("all shards are there again", Await.LONGEST,
+            Await.until("all shards are rebuilt", Await.LONGEST,
                     () -> files.onDisk(SHARDS).size() - files.onDisk(lost, SHARDS).size() == 14);
             lost.start();
-            Await.until("each shard is there once", Await.LONGEST, () -> files.onDisk(SHARDS).size() == 14);
-            files.assertAsStored("mended");
+            Await.until("duplicate shards are removed", Await.LONGEST, () -> files.onDisk(SHARDS).size() == 14);
+            files.assertAsStored("repaired");
         }
     }
 
@@ -295,7 +295,7 @@ class ErasureCodingTest {
     }
 
     static void awaitShards(InProcessCluster cluster, int count) throws Exception {
-        Await.until("the master knows " + count + " shards", Await.LONGEST, () -> {
+        Await.until("the master lists " + count + " shards", Await.LONGEST, () -> {
             Matcher shards = Pattern.compile("\"shards\":\\[([0-9,]*)\\]").matcher(cluster.shell("volume.list -o=json").out());
             int found = 0;
             while (shards.find()) found += shards.group(1).split(",").length;

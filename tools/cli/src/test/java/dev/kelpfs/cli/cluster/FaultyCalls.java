@@ -151,7 +151,7 @@ final class FaultyCalls implements AutoCloseable {
     private static final class FailedCall<Q, A> extends ClientCall<Q, A> {
         @Override
         public void start(Listener<A> listener, Metadata headers) {
-            listener.onClose(Status.UNAVAILABLE.withDescription("one side has died"), new Metadata());
+            listener.onClose(Status.UNAVAILABLE.withDescription("client or server crashed"), new Metadata());
         }
 
         @Override
@@ -184,7 +184,7 @@ final class FaultyCalls implements AutoCloseable {
         @Override
         public void halfClose() {
             super.halfClose();
-            cancel("the client has died", null);
+            cancel("the client crashed", null);
         }
     }
 
@@ -209,7 +209,7 @@ final class FaultyCalls implements AutoCloseable {
                 @Override
                 public void onClose(Status status, Metadata trailers) {
                     afterwards.run();
-                    super.onClose(Status.UNAVAILABLE.withDescription("the server has died"), new Metadata());
+                    super.onClose(Status.UNAVAILABLE.withDescription("the server crashed"), new Metadata());
                 }
             }, headers);
         }

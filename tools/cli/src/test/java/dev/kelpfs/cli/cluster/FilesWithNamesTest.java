@@ -120,19 +120,19 @@ class FilesWithNamesTest {
                         "/buckets/versions", List.of(), path -> false, true, Optional.empty(), 0, Optional.empty(), false),
                         InstantSource.system(), Ticker.system(), new SplittableRandom(1))) {
             Path kept = backup.resolve("kept");
-            Await.until("the latest version is there, " + saving.status(), Await.LONGEST,
+            Await.until("the latest version is backed up, " + saving.status(), Await.LONGEST,
                     () -> Files.exists(kept) && Files.readString(kept).equals("new"));
             version("kept", 3, "newest");
             version("comes", 1, "back");
-            Await.until("the next version is there", Await.LONGEST, () -> Files.readString(kept).equals("newest")
+            Await.until("the next version is backed up", Await.LONGEST, () -> Files.readString(kept).equals("newest")
                     && Files.exists(backup.resolve("comes")));
             version("kept", 4, "");
             Await.until("it is deleted", Await.LONGEST, () -> !Files.exists(kept));
             Entry plain = filer.find("/buckets/versions/comes.versions/v_1").orElseThrow();
             filer.create(CreateEntryRequest.newBuilder().setDirectory("/buckets/versions").setEntry(plain.toBuilder()
                     .setName("secret").setChunks(0, plain.getChunks(0).toBuilder().setSseType(SSEType.SSE_S3))).build());
-            Await.until("what the backup cannot have is named, " + saving.status(), Await.LONGEST, () -> saving.status().failed() == 1);
-            assertThat(saving.status().toString()).contains("/buckets/versions/secret was encrypted by the S3 gateway");
+            Await.until("the file that cannot be backed up is reported, " + saving.status(), Await.LONGEST, () -> saving.status().failed() == 1);
+            assertThat(saving.status().toString()).contains("/buckets/versions/secret is encrypted by the S3 gateway");
             try (Stream<Path> all = Files.list(backup.path())) {
                 assertThat(all.map(path -> path.getFileName().toString()).filter(name -> !name.startsWith("."))).containsExactly("comes");
             }
@@ -279,7 +279,7 @@ class FilesWithNamesTest {
         assertThat(done("fs.ls -l /tour/a")).contains("   1 0 0      5 /tour/a/b.txt\n").endsWith("total 2\n");
         assertThat(done("fs.du /tour")).isEqualTo("block:   1\tlogical size:         5\t/tour\n");
 
-        assertThat(cluster.shell("fs.rm /tour /missing").err()).contains("is not empty; -r deletes it", "there is no /missing");
+        assertThat(cluster.shell("fs.rm /tour /missing").err()).contains("is not empty; use -r to delete it", "/missing not found");
         assertThat(cluster.shell("fs.mkdir /tour/a/b.txt/c/d").err()).contains("/tour/a/b.txt is a file");
         assertThat(filer.find("/tour/a/b.txt").orElseThrow().getIsDirectory()).isFalse();
         done("fs.rm -r /tour");
@@ -289,7 +289,7 @@ class FilesWithNamesTest {
     @Test
     void whatIsNotThereIsAFailure() throws Exception {
         for (String command : List.of("fs.meta.load ~/gone", "remote.configure -name=far -type=gcs -gcs.appCredentialsFile=~/gone")) {
-            assertThat(cluster.shell(command).err()).as("no other shell has put the home there")
+            assertThat(cluster.shell(command).err()).as("~ is expanded without an outer shell")
                     .contains(System.getProperty("user.home") + "/gone");
         }
         for (String command : new String[] {"fs.ls /gone", "fs.cd /gone", "fs.cat /gone", "fs.du /gone", "fs.tree /gone",
@@ -297,11 +297,11 @@ class FilesWithNamesTest {
                 "fs.meta.changeVolumeId -dir=/gone -fromVolumeId=1 -toVolumeId=2", "fs.meta.load /gone", "fs.meta.save -o=/gone/x /"}) {
             Ended ended = cluster.shell(command);
             assertThat(ended.done()).as(command).isFalse();
-            assertThat(ended.err()).as(command).contains("gone").containsPattern("there is no|is no directory|no entry is found");
+            assertThat(ended.err()).as(command).contains("gone").containsPattern("not found|no entries match|no rule found|no such file|is not a directory|no entry is found");
         }
         store("/buckets/objects/doc.versions/v_1", new byte[1]);
         for (String command : List.of("fs.rm /buckets/objects/doc", "fs.mv /buckets/objects/doc /buckets/objects/other")) {
-            assertThat(cluster.shell(command).err()).as("it can be read").contains("/buckets/objects/doc is an object with versions");
+            assertThat(cluster.shell(command).err()).as("the object is readable").contains("/buckets/objects/doc is a versioned object");
         }
         done("fs.rm -r /buckets/objects");
     }
@@ -325,7 +325,7 @@ class FilesWithNamesTest {
                     "WEED_NOTIFICATION_WEBHOOK_ENDPOINT", "http://127.0.0.1:" + receiver.getAddress().getPort());
             Ended told = cluster.shell("fs.meta.notify /told", new ByteArrayOutputStream(), queue);
             assertThat(told.out()).isEqualTo("total 1 directories, 1 files\n");
-            assertThat(told.err()).contains("1 were refused: /told/unwanted");
+            assertThat(told.err()).contains("1 events were rejected: /told/unwanted");
             assertThat(received).containsExactlyInAnyOrder("{\"key\":\"/told/deep\",\"event_type\":\"create\"",
                     "{\"key\":\"/told/deep/file\",\"event_type\":\"create\"", "{\"key\":\"/told/unwanted\",\"event_type\":\"create\"");
         } finally {
@@ -342,8 +342,8 @@ class FilesWithNamesTest {
         assertThat(done("fs.meta.save -chunks -o=" + file + " /saved")).startsWith("total 2 directories, 1 files\n");
         filer.rename("/saved", "/elsewhere");
         Ended moved = cluster.shell("fs.meta.load -v=false " + file);
-        assertThat(moved.done()).as("with two names, the deletion of one would be the loss of the other").isFalse();
-        assertThat(moved.err()).contains("/saved/deep/file was moved since");
+        assertThat(moved.done()).as("if two entries shared the data, deleting one would destroy the other").isFalse();
+        assertThat(moved.err()).contains("/saved/deep/file has been moved since");
         filer.delete(DeleteEntryRequest.newBuilder().setDirectory("/").setName("elsewhere").setIsRecursive(true).build());
 
         assertThat(done("fs.meta.load -v=false -concurrency=8 " + file)).isEqualTo("total 2 directories, 1 files\n");
@@ -354,14 +354,14 @@ class FilesWithNamesTest {
         Entry changed = loaded.toBuilder().clearChunks().setContent(ByteString.copyFromUtf8("newer"))
                 .setAttributes(loaded.getAttributes().toBuilder().setMtime(loaded.getAttributes().getMtime() + 5).setFileSize(5)).build();
         filer.create(CreateEntryRequest.newBuilder().setDirectory("/saved/deep").setEntry(changed).build());
-        assertThat(cluster.shell("fs.meta.load -v=false " + file).err()).contains("/saved/deep/file was changed since");
+        assertThat(cluster.shell("fs.meta.load -v=false " + file).err()).contains("/saved/deep/file has been modified since");
         assertThat(filer.find("/saved/deep/file").orElseThrow().getContent().toStringUtf8()).isEqualTo("newer");
 
         filer.data().discard(loaded.getChunksList());
         filer.delete(DeleteEntryRequest.newBuilder().setDirectory("/saved/deep").setName("file").build());
         Ended lost = cluster.shell("fs.meta.load -v=false " + file);
-        assertThat(lost.done()).as("a name without data is no file").isFalse();
-        assertThat(lost.err()).contains("the data of 1 files is not on the volume servers", "/saved/deep/file");
+        assertThat(lost.done()).as("an entry without its data counts as a failure").isFalse();
+        assertThat(lost.err()).contains("1 files whose data is missing from the volume servers", "/saved/deep/file");
     }
 
     @Test
@@ -378,7 +378,7 @@ class FilesWithNamesTest {
 
     @Test
     void orphansAndMissingDataAreFoundAndOrphansAreDeleted() throws Exception {
-        Await.until("the data that other tests deleted is gone", Await.LONGEST,
+        Await.until("data deleted by other tests is removed", Await.LONGEST,
                 () -> cluster.shell("volume.fsck -cutoffTimeAgo=0s").out().endsWith("no orphan data\n"));
         store("/checked/kept", new byte[2_000]);
         store("/checked/damaged", new byte[3_000]);
@@ -388,7 +388,7 @@ class FilesWithNamesTest {
         assertThat(done("volume.fsck -cutoffTimeAgo=0s")).contains("orphan:1\t");
         assertThat(done("lock; volume.fsck -cutoffTimeAgo=0s -reallyDeleteFromVolume")).endsWith("deleted 1 orphans\n");
         assertThat(done("volume.fsck -cutoffTimeAgo=0s; volume.fsck -findMissingChunksInFiler; fs.verify /checked"))
-                .contains("no orphan data\n", " 0 lack data\n", "verified 2 files, error 0 files\n");
+                .contains("no orphan data\n", " 0 with missing data\n", "verified 2 files, error 0 files\n");
         assertThat(orphans).hasSize(1);
 
         filer.data().discard(filer.find("/checked/damaged").orElseThrow().getChunksList());
@@ -411,12 +411,12 @@ class FilesWithNamesTest {
             other.data().store("/b", new ByteArrayInputStream(content), Entry.getDefaultInstance());
             filer.delete(DeleteEntryRequest.newBuilder().setDirectory("/buckets").setName("twice").setIsRecursive(true)
                     .setIsDeleteData(true).build());
-            Await.until("the data of the bucket is deleted", Await.LONGEST,
+            Await.until("the bucket's data is deleted", Await.LONGEST,
                     () -> cluster.shell("volume.fsck -cutoffTimeAgo=0s -collection=twice").out().endsWith("no orphan data\n"));
             assertThat(done("lock; volume.fsck -cutoffTimeAgo=0s -reallyDeleteFromVolume"))
-                    .contains(" with names of its own has 2 files");
+                    .contains(" (separate metadata store) has 2 files");
             assertThat(cluster.shell("lock; collection.delete -collection=twice -apply").err())
-                    .contains("collection twice has the objects of bucket twice at filer " + started.address().http());
+                    .contains("collection twice holds the data of bucket twice on filer " + started.address().http());
             assertContent(other, content);
             // Reading the names of the first filer takes hours in a large cluster.
             Ended check = cluster.shell("lock; volume.fsck -cutoffTimeAgo=0s -reallyDeleteFromVolume", new ByteArrayOutputStream() {
@@ -426,7 +426,7 @@ class FilesWithNamesTest {
                     if (new String(text, from, length, UTF_8).contains("the filer has ")) stop(started);
                 }
             });
-            assertThat(check.err()).as("it went meanwhile").contains(" of group others is away", "cluster.forget -filer=");
+            assertThat(check.err()).as("the other filer went offline during the scan").contains(" in group others is offline", "cluster.forget -filer=");
             assertThat(check.done()).isFalse();
         }
         whatAGroupHasThatIsStoppedStays(content);
@@ -437,7 +437,7 @@ class FilesWithNamesTest {
     void nobodyWaitsForAFilerThatNeverHadAFile() throws Exception {
         try (Server unused = cluster.startFiler("unused");
                 FilerClient names = FilerClient.connect(FilerClientOptions.of(unused.address()))) {
-            Await.until("it is remembered", Await.LONGEST, () -> remembersGroup("unused"));
+            Await.until("the filer is registered", Await.LONGEST, () -> remembersGroup("unused"));
             names.create(CreateEntryRequest.newBuilder().setDirectory("/empty").setEntry(Entry.newBuilder().setName("directory")
                     .setIsDirectory(true)).build());
         }
@@ -453,8 +453,8 @@ class FilesWithNamesTest {
     private static void stop(Server other) {
         other.close();
         try {
-            Await.until("the masters noticed", Await.LONGEST,
-                    () -> cluster.shell("cluster.ps").out().contains(" of group others is away"));
+            Await.until("the masters report the filer offline", Await.LONGEST,
+                    () -> cluster.shell("cluster.ps").out().contains(" in group others is offline"));
         } catch (Exception failed) {
             throw new AssertionError(failed);
         }
@@ -473,13 +473,13 @@ class FilesWithNamesTest {
         StreamObserver<KeepConnectedRequest> seaweed = SeaweedGrpc.newStub(cluster.channels().to(cluster.masterAddress()))
                 .keepConnected(new IgnoredAnswers());
         seaweed.onNext(KeepConnectedRequest.newBuilder().setClientType("filer").setClientAddress("10.0.0.9:8888.18888").build());
-        Await.until("it is known", Await.LONGEST, () -> cluster.shell("cluster.ps").out().contains("10.0.0.9:8888"));
+        Await.until("the filer is registered", Await.LONGEST, () -> cluster.shell("cluster.ps").out().contains("10.0.0.9:8888"));
         filer.delete(DeleteEntryRequest.newBuilder().setDirectory("/buckets").setName("mixed").setIsRecursive(true)
                 .setIsDeleteData(true).build());
-        Await.until("the data of the bucket is deleted", Await.LONGEST, () -> !isThere(own));
+        Await.until("the bucket's data is deleted", Await.LONGEST, () -> !isThere(own));
         assertThat(isThere(other)).isTrue();
         seaweed.onCompleted();
-        Await.until("it is forgotten", Await.LONGEST, () -> cluster.shell("cluster.forget -filer=10.0.0.9:8888").done());
+        Await.until("the filer is removed", Await.LONGEST, () -> cluster.shell("cluster.forget -filer=10.0.0.9:8888").done());
         filer.data().discard(other.getChunksList());
     }
 
@@ -503,15 +503,15 @@ class FilesWithNamesTest {
 
     /** Its files look like orphans, and nobody can say whether it has a bucket. */
     private static void whatAGroupHasThatIsStoppedStays(byte[] content) throws Exception {
-        Await.until("the masters noticed", Await.LONGEST,
-                () -> cluster.shell("cluster.ps").out().contains(" of group others is away since "));
+        Await.until("the masters report the filer offline", Await.LONGEST,
+                () -> cluster.shell("cluster.ps").out().contains(" in group others is offline (since "));
         Ended check = cluster.shell("cluster.check");
         assertThat(check.done()).isFalse();
-        assertThat(check.out()).contains(" of group others is away since ", "cluster.forget -filer=");
+        assertThat(check.out()).contains(" in group others is offline (since ", "cluster.forget -filer=");
         store("/buckets/twice/a", content);
         filer.delete(DeleteEntryRequest.newBuilder().setDirectory("/buckets").setName("twice").setIsRecursive(true)
                 .setIsDeleteData(true).build());
-        String refusal = " of group others";
+        String refusal = " in group others";
         for (String command : List.of("volume.fsck -cutoffTimeAgo=0s -reallyDeleteFromVolume",
                 "collection.delete -collection=twice -apply")) {
             Ended refused = cluster.shell("lock; " + command);
@@ -531,10 +531,10 @@ class FilesWithNamesTest {
             assertContent(other, content);
             address = started.address().http();
         }
-        Await.until("it is forgotten", Await.LONGEST, () -> cluster.shell("cluster.forget -filer=" + address).done());
+        Await.until("the filer is removed", Await.LONGEST, () -> cluster.shell("cluster.forget -filer=" + address).done());
         assertThat(cluster.shell("cluster.check").out()).doesNotContain(refusal);
         assertThat(done("lock; volume.fsck -cutoffTimeAgo=0s -reallyDeleteFromVolume"))
-                .as("now they are orphans").doesNotContain("deleted 0");
+                .as("its files are now orphans").doesNotContain("deleted 0");
     }
 
     private static void assertContent(FilerClient other, byte[] content) throws IOException {
@@ -617,10 +617,10 @@ class FilesWithNamesTest {
             assertThat(in.read()).isEqualTo(content[0] & 0xff);
             done("fs.rm /paused/file");
             done("fs.rm /paused/other");
-            Await.until("other data is deleted", Await.LONGEST, () -> isGone(http, data));
+            Await.until("the other file's data is deleted", Await.LONGEST, () -> isGone(http, data));
             done("lock; volume.vacuum -garbageThreshold=0.000001");
             assertThat(in.readAllBytes()).isEqualTo(Arrays.copyOfRange(content, 1, content.length));
-            Await.until("nobody needs it any more", Await.LONGEST, () -> isGone(http, last));
+            Await.until("the data is deleted after the download", Await.LONGEST, () -> isGone(http, last));
         }
     }
 
@@ -652,8 +652,8 @@ class FilesWithNamesTest {
         assertThat(done("fs.configure -locationPrefix=/ruled/ -delete -apply; fs.configure")).doesNotContain("ruled");
         assertThat(cluster.shell("fs.configure -locationPrefix=/x -replication=9x").done()).isFalse();
         assertThat(cluster.shell("fs.configure -locationPrefix=/x -replication=200").err())
-                .contains("warning: nothing can be stored there yet: ", "data centers");
-        assertThat(cluster.shell("fs.configure -collection=x").err()).contains("-locationPrefix is missing");
+                .contains("warning: writes to this path will fail for now: ", "data centers");
+        assertThat(cluster.shell("fs.configure -collection=x").err()).contains("-locationPrefix is required");
     }
 
     @Test
@@ -668,7 +668,7 @@ class FilesWithNamesTest {
         });
         long to = volumeOf("/merged/other");
         String merge = "fs.mergeVolumes -dir=/merged -fromVolumeId=" + from + " -toVolumeId=" + to;
-        assertThat(done(merge)).contains("volume " + from + " => " + to, "nothing is moved");
+        assertThat(done(merge)).contains("volume " + from + " => " + to, "no data moved");
         assertThat(volumeOf("/merged/file")).isEqualTo(from);
         assertThat(done("lock; " + merge + " -apply")).contains("moved ");
         assertThat(volumeOf("/merged/file")).isEqualTo(to);
@@ -677,9 +677,9 @@ class FilesWithNamesTest {
         }
 
         String change = "fs.meta.changeVolumeId -dir=/merged -fromVolumeId=" + to + " -toVolumeId=" + from;
-        assertThat(cluster.shell(change + " -apply").err()).contains("left alone: ", "/merged/file: ");
-        assertThat(volumeOf("/merged/file")).as("data is not in that volume").isEqualTo(to);
-        assertThat(done(change + " -force")).contains("/merged/file\n", "would be changed");
+        assertThat(cluster.shell(change + " -apply").err()).contains("skipped: ", "/merged/file: ");
+        assertThat(volumeOf("/merged/file")).as("the data is not in the new volume").isEqualTo(to);
+        assertThat(done(change + " -force")).contains("/merged/file\n", "would be updated");
     }
 
     /** Files with very many chunks have lists of chunks that are stored like data. */
@@ -713,8 +713,8 @@ class FilesWithNamesTest {
                 .map(chunk -> ChunkIds.of(chunk).orElseThrow().volume().equals(renamed) ? in(other, chunk) : chunk).toList();
         create("/lists/renumbered", in(other, filer.data().storeManifest("/lists/renumbered", FileChunk.getDefaultInstance(), data, to)));
         String change = "fs.meta.changeVolumeId -dir=/lists -fromVolumeId=" + other + " -toVolumeId=";
-        assertThat(cluster.shell(change + (other.value() + 1)).err()).contains("/lists/renumbered: its list of chunks cannot be read");
-        assertThat(done(change + to + " -apply")).isEqualTo("/lists/renumbered\n1 files are changed\n");
+        assertThat(cluster.shell(change + (other.value() + 1)).err()).contains("/lists/renumbered: cannot read its chunk manifest");
+        assertThat(done(change + to + " -apply")).isEqualTo("/lists/renumbered\n1 files updated\n");
         assertThat(read("/lists/renumbered")).isEqualTo(content);
     }
 
@@ -741,24 +741,24 @@ class FilesWithNamesTest {
     @Test
     void oldFilesOfChangesAreDeleted() throws Exception {
         store("/topics/.system/log/2020-01-01/00-00.segment", new byte[100]);
-        assertThat(done("fs.log.purge -daysAgo=7")).isEqualTo("deleted the changes of 0 days\n");
-        Await.until("the day is over a second old", Await.LONGEST, () -> done("fs.log.purge -daysAgo=0 -v").contains("deleted /topics"));
+        assertThat(done("fs.log.purge -daysAgo=7")).isEqualTo("deleted 0 days of change logs\n");
+        Await.until("the daily directory is more than a second old", Await.LONGEST, () -> done("fs.log.purge -daysAgo=0 -v").contains("deleted /topics"));
         assertThat(filer.find("/topics/.system/log/2020-01-01")).isEmpty();
     }
 
     @Test
     void anAccountHasANumberThatNobodyElseHas() throws Exception {
         String create = "s3.account.create -access_key=ROOT -secret_key=s -id=";
-        assertThat(cluster.shell(create + "000000000000").err()).contains("is the common account");
+        assertThat(cluster.shell(create + "000000000000").err()).contains("is reserved for the default account");
         done("s3.configure -user=444444444444 -apply");
-        assertThat(cluster.shell(create + "444444444444").err()).contains("the user 444444444444 has the account 444444444444 already");
+        assertThat(cluster.shell(create + "444444444444").err()).contains("account ID 444444444444 is already used by user 444444444444");
         assertThat(cluster.shell(create + "555555555555").done()).isTrue();
-        assertThat(cluster.shell("s3.configure -user=555555555555 -apply").err()).contains("the account 555555555555 has a root user");
+        assertThat(cluster.shell("s3.configure -user=555555555555 -apply").err()).contains("account 555555555555 has a root user");
         assertThat(cluster.shell("s3.configure -user=eve -account_id=555555555555 -apply").done()).isFalse();
 
         filer.create(CreateEntryRequest.newBuilder().setDirectory("/etc/s3/topics")
                 .setEntry(Entry.newBuilder().setName("555555555555:photos")).build());
-        assertThat(cluster.shell("s3.account.delete -id=555555555555").err()).contains("still has topics, such as 555555555555:photos");
+        assertThat(cluster.shell("s3.account.delete -id=555555555555").err()).contains("still has topics, including 555555555555:photos");
         filer.delete(DeleteEntryRequest.newBuilder().setDirectory("/etc/s3/topics").setName("555555555555:photos").build());
         done("s3.account.delete -id=555555555555");
         done("s3.user.delete -name=444444444444");
@@ -778,7 +778,7 @@ class FilesWithNamesTest {
         for (String without : List.of("-actions=Fly", "-policies=none", "-buckets=c", "-delete -actions=Write", "-delete -policies=none")) {
             assertThat(cluster.shell("s3.configure -user=anna " + without + " -apply").done()).as("no effect: %s", without).isFalse();
         }
-        assertThat(cluster.shell("s3.configure -access_key=A -secret_key=B -actions=Admin -apply").err()).contains("-user is missing");
+        assertThat(cluster.shell("s3.configure -access_key=A -secret_key=B -actions=Admin -apply").err()).contains("-user is required");
         assertThat(done("s3.bucket.access -name=c -user=anna -access=Write,Tagging")).isEqualTo("Write:c,Tagging:c\n");
         assertThat(done("s3.bucket.access -name=c -user=anna -access=none; s3.bucket.access -name=b -user=anna"))
                 .isEqualTo("\nRead:b,List:b\n");
@@ -827,18 +827,18 @@ class FilesWithNamesTest {
             assertThat(cluster.shell("s3.circuitBreaker " + without + " -apply").done()).as("no effect: %s", without).isFalse();
         }
         done("s3.circuitBreaker -global -disable -apply");
-        assertThat(cluster.shell("s3.circuitBreaker -buckets=pictures -actions=Write -values=1 -apply").err()).contains("switched off");
+        assertThat(cluster.shell("s3.circuitBreaker -buckets=pictures -actions=Write -values=1 -apply").err()).contains("were disabled");
         done("s3.circuitBreaker -global -delete -apply; s3.circuitBreaker -buckets=pictures -actions=Write -values=1 -apply");
         assertThat(done("s3.circuitBreaker")).contains("\"enabled\": true", "\"Write:Count\": \"1\"").doesNotContain("Read:Count");
         assertThat(done("s3.events -name=hook -endpoint=http://127.0.0.1:1/ -bearer_token=secret")).contains("arn:minio:sqs::hook:webhook");
         assertThat(done("s3.events")).contains("hook\tkind:webhook", "endpoint:http://127.0.0.1:1/", "no gateway").doesNotContain("secret");
-        assertThat(cluster.shell("s3.events -name=hook -kind=kafka -endpoint=http://a/").err()).contains("-endpoint has no effect");
+        assertThat(cluster.shell("s3.events -name=hook -kind=kafka -endpoint=http://a/").err()).contains("-endpoint does not apply");
         done("s3.events -name=hook -delete");
-        assertThat(cluster.shell("s3.events -name=hook -delete").err()).contains("there is no target hook");
+        assertThat(cluster.shell("s3.events -name=hook -delete").err()).contains("target hook not found");
         auditVersions();
         done("s3.bucket.delete -name=pictures");
         assertThat(filer.find("/buckets/pictures")).isEmpty();
-        assertThat(cluster.shell("s3.bucket.delete -name=pictures").err()).contains("there is no bucket pictures");
+        assertThat(cluster.shell("s3.bucket.delete -name=pictures").err()).contains("bucket pictures not found");
     }
 
     private static void auditVersions() throws Exception {
@@ -855,7 +855,7 @@ class FilesWithNamesTest {
                 "/stranded.versions\tstranded\thealed", "/empty.versions\tempty\thealed");
         done("s3.bucket.create -name=old.versions");
         assertThat(done("s3.versions.audit -heal")).contains("empty: 0", "stranded: 0", "unnamed: 2", "clean: 1");
-        assertThat(filer.find("/buckets/old.versions")).as("a bucket with such a name").isPresent();
+        assertThat(filer.find("/buckets/old.versions")).as("a bucket whose name ends in .versions").isPresent();
         done("s3.bucket.delete -name=old.versions");
     }
 }

@@ -164,7 +164,7 @@ public final class InProcessCluster implements AutoCloseable {
         Server started = add(ClusterBuilder.filer(directory.resolve("names"), identity()).withoutLocalVolumes()).server();
         filer = started;
         files = cluster.files();
-        Await.until("the master knows the filer", Await.LONGEST, () -> shell("fs.pwd; fs.ls /").done());
+        Await.until("the filer has registered with the master", Await.LONGEST, () -> shell("fs.pwd; fs.ls /").done());
         return started;
     }
 
@@ -222,7 +222,7 @@ public final class InProcessCluster implements AutoCloseable {
         for (Node server : servers) {
             if (!server.isRunning()) server.start();
         }
-        Await.until("the master knows all volume servers", Await.LONGEST, () -> topology().getDataCenterInfosList().stream()
+        Await.until("all volume servers have registered", Await.LONGEST, () -> topology().getDataCenterInfosList().stream()
                 .flatMap(center -> center.getRackInfosList().stream()).mapToInt(RackInfo::getDataNodeInfosCount).sum() == servers.size());
     }
 

@@ -29,31 +29,31 @@ class InstructedRepairTest {
             String volume = files.volume();
             // While its copies are made, one of them is missing for a moment.
             Await.until("the volume needs no repair", Await.LONGEST,
-                    () -> cluster.shell("cluster.repairs -first=" + volume).err().contains("does not wait for a repair"));
-            assertThat(cluster.shell("cluster.repairs -pause").out()).contains("repairs are paused");
+                    () -> cluster.shell("cluster.repairs -first=" + volume).err().contains("has no pending repair"));
+            assertThat(cluster.shell("cluster.repairs -pause").out()).contains("repairs paused");
             InProcessCluster.Node empty = server(cluster, files, true);
             server(cluster, files, false).stop();
-            Await.until("the copy is missed", Await.LONGEST,
+            Await.until("the missing replica is detected", Await.LONGEST,
                     () -> cluster.shell("cluster.repairs").out().contains("waiting: volume " + volume));
-            assertThat(cluster.shell("cluster.check").out()).contains("repairs are paused since");
-            assertThat(cluster.shell("cluster.repairs -first=" + volume).out()).contains("as soon as repairs go on");
-            assertThat(cluster.shell("cluster.repairs").out()).contains("waiting, next: volume " + volume, "paused all repairs");
+            assertThat(cluster.shell("cluster.check").out()).contains("repairs have been paused since");
+            assertThat(cluster.shell("cluster.repairs -first=" + volume).out()).contains("once repairs resume");
+            assertThat(cluster.shell("cluster.repairs").out()).contains("waiting, next: volume " + volume, "all repairs paused");
 
             // The copy takes some seconds, which is time enough to break it off.
-            assertThat(cluster.shell("cluster.repairs -MBps=1").out()).contains("at most 1 MiB a second");
-            assertThat(cluster.shell("cluster.repairs -resume").out()).contains("repairs go on");
-            Await.until("the copy is being made", Await.LONGEST,
+            assertThat(cluster.shell("cluster.repairs -MBps=1").out()).contains("limited to 1 MiB/s");
+            assertThat(cluster.shell("cluster.repairs -resume").out()).contains("repairs resumed");
+            Await.until("the copy is in progress", Await.LONGEST,
                     () -> cluster.shell("cluster.repairs").out().contains("running: volume " + volume) && countIncoming(empty) > 0);
             assertThat(cluster.shell("cluster.repairs -cancel=" + volume + " -for=12h").out())
-                    .contains("is broken off; it does not begin before");
-            Await.until("nothing of it is left", Await.LONGEST, () -> countIncoming(empty) == 0);
+                    .contains("cancelled; it will not start before");
+            Await.until("the partial copy is removed", Await.LONGEST, () -> countIncoming(empty) == 0);
             assertThat(files.onDisk(empty, ".*")).isEmpty();
-            Await.until("it is put off", Await.LONGEST, () -> cluster.shell("cluster.repairs").out().contains("postponed until"));
+            Await.until("the repair is postponed", Await.LONGEST, () -> cluster.shell("cluster.repairs").out().contains("postponed until"));
             assertThat(cluster.shell("cluster.repairs").out()).contains("cancelled");
 
             assertThat(cluster.shell("cluster.repairs -MBps=0").out()).contains("-repairMBps");
-            assertThat(cluster.shell("cluster.repairs -first=" + volume).out()).contains("is repaired next");
-            Await.until("there are two copies again", Await.LONGEST, () -> cluster.shell("cluster.repairs").out().contains("done"));
+            assertThat(cluster.shell("cluster.repairs -first=" + volume).out()).contains("will be repaired next");
+            Await.until("there are two replicas again", Await.LONGEST, () -> cluster.shell("cluster.repairs").out().contains("done"));
             assertThat(cluster.shell("volume.fix.replication").out()).contains("nothing to do");
         }
     }
@@ -71,6 +71,6 @@ class InstructedRepairTest {
         for (InProcessCluster.Node server : cluster.servers()) {
             if (files.onDisk(server, "\\.dat").isEmpty() == isEmpty) return server;
         }
-        throw new AssertionError("two of three servers have a copy");
+        throw new AssertionError("expected a replica on two of the three servers");
     }
 }

@@ -48,7 +48,7 @@ class InterruptedBackupTest {
                 int runs = 0;
                 int deadAt = 1;
                 while (!saveUntilCall(deadAt, backup, cluster, filer)) {
-                    assertThat(deadAt).as("number of the call at which it dies").isLessThan(MOST_CALLS);
+                    assertThat(deadAt).as("call at which the backup crashes").isLessThan(MOST_CALLS);
                     try (SavedCluster saved = backup.open(cluster.channels())) {
                         saved.rollBack();
                         // At the very end, the new backup is complete.
@@ -60,7 +60,7 @@ class InterruptedBackupTest {
                 // Each volume takes some calls, and the master may have made only one for each collection by now.
                 assertThat(runs).isGreaterThan(1);
                 try (SavedCluster saved = backup.open(cluster.channels())) {
-                    assertThat(saved.rollBack()).as("nothing has begun since").isFalse();
+                    assertThat(saved.rollBack()).as("no backup has started since").isFalse();
                     assertThat(names(saved)).isEqualTo(after);
                     assertThat(saved.volumes().volumes()).hasSizeGreaterThan(2);
                 }
@@ -115,7 +115,7 @@ class InterruptedBackupTest {
         saved.names().read(record -> {
             String path = EntryWalk.join(record.getDir(), record.getEntry().getName());
             if (record.getEntry().getChunksCount() == 0) return;
-            assertThat(saved.hasAll(record.getEntry().getChunksList())).as("the data of " + path).isTrue();
+            assertThat(saved.hasAll(record.getEntry().getChunksList())).as("data of " + path).isTrue();
             names.add(path);
         });
         return names;

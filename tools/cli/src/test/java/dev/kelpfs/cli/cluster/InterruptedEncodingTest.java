@@ -221,7 +221,7 @@ class InterruptedEncodingTest {
                     .setSourceDataNode(from.toString()).build());
             stub.volumeEcShardsMount(VolumeEcShardsMountRequest.newBuilder().setVolumeId(id.bits()).addAllShardIds(moved).build());
             removeShards(from, moved.subList(1, moved.size()));
-            Await.until("the master knows where the shards are", Await.LONGEST, () -> {
+            Await.until("the master has the new shard locations", Await.LONGEST, () -> {
                 Map<ServerAddress, Integer> now = view().coded().get(id).shards();
                 return Integer.bitCount(now.get(from)) == 1
                         && Integer.bitCount(now.get(to)) == Integer.bitCount(shards.get(to)) + moved.size();
@@ -238,7 +238,7 @@ class InterruptedEncodingTest {
             EcContext losing = new EcContext(
                     cluster.channels(), cluster.random(), this::view, () -> held.getAndSet(false), Thread::sleep, _ -> { });
             assertThatThrownBy(() -> new ShardBalancing(losing).apply(
-                    new ShardBalance.Steps(volume, List.of(), Map.of(), List.of(move)))).hasMessageContaining("the lock is lost");
+                    new ShardBalance.Steps(volume, List.of(), Map.of(), List.of(move)))).hasMessageContaining("admin lock lost");
             assertThat(files.onDisk("\\.ec[0-9]+")).hasSize(ShardRatio.DEFAULT.total() + 1);
             eachShardOnce();
         }
@@ -249,7 +249,7 @@ class InterruptedEncodingTest {
             Collections.shuffle(shards, random);
             List<Integer> lost = shards.subList(0, LOST);
             for (ServerAddress server : view().coded().get(id).shards().keySet()) removeShards(server, lost);
-            Await.until("the master misses the shards", Await.LONGEST,
+            Await.until("the master detects the missing shards", Await.LONGEST,
                     () -> Integer.bitCount(view().coded().get(id).missing()) == LOST);
         }
 
@@ -269,7 +269,7 @@ class InterruptedEncodingTest {
         /** A decoded volume has one copy. It takes files again when it has two. */
         private void restoreCopy() throws Exception {
             StepRunner runner = new StepRunner(cluster.channels(), cluster.random(), 0);
-            Await.until("there are two copies", Await.LONGEST, () -> {
+            Await.until("there are two replicas", Await.LONGEST, () -> {
                 ClusterView now = ClusterView.of(cluster.topology(), Set.of());
                 for (VolumeStep step : RepairPlanner.plan(now, volume -> volume.id().equals(id))) runner.run(step, () -> true, _ -> { });
                 return view().plain().get(id).size() == 2;

@@ -98,7 +98,7 @@ class InterruptedRepairTest {
             Map<Operation, Integer> calls = new EnumMap<>(Operation.class);
             VolumeServerGrpc.newBlockingStub(cluster.channels().to(volume().servers().getFirst().address()))
                     .volumeDelete(VolumeDeleteRequest.newBuilder().setVolumeId(id.bits()).build());
-            VolumeStep restore = Await.value("the copy is missed", Await.LONGEST, () -> plan().stream().findFirst());
+            VolumeStep restore = Await.value("the missing replica is detected", Await.LONGEST, () -> plan().stream().findFirst());
             calls.put(Operation.RESTORE, interrupted(Operation.RESTORE, chosen, restore));
             complete();
 
@@ -121,7 +121,7 @@ class InterruptedRepairTest {
         void loseLockDuringMove() throws Exception {
             StepRunner runner = new StepRunner(cluster.channels(), cluster.random(), 0);
             VolumeStep move = move();
-            assertThatThrownBy(() -> runner.run(move, () -> false, _ -> { })).hasMessageContaining("the lock is lost");
+            assertThatThrownBy(() -> runner.run(move, () -> false, _ -> { })).hasMessageContaining("admin lock lost");
             assertThat(files.onDisk("\\.dat")).hasSize(3);
             complete();
         }
@@ -143,7 +143,7 @@ class InterruptedRepairTest {
         /** As an administrator does: repairs until there is nothing left to do. */
         private void complete() throws Exception {
             StepRunner runner = new StepRunner(cluster.channels(), cluster.random(), 0);
-            Await.until("there are two copies", Await.LONGEST, () -> {
+            Await.until("there are two replicas", Await.LONGEST, () -> {
                 for (VolumeStep step : plan()) runner.run(step, () -> true, _ -> { });
                 return volume().replicas().size() == 2 && plan().isEmpty();
             });

@@ -38,7 +38,7 @@ class InterruptedRestoreTest {
                 int runs = 0;
                 int deadAt = 1;
                 while (!restoreUntilCall(deadAt, backup, next, to)) {
-                    assertThat(deadAt).as("number of the call at which it dies").isLessThan(MOST_CALLS);
+                    assertThat(deadAt).as("call at which the restore crashes").isLessThan(MOST_CALLS);
                     runs++;
                     deadAt += 3;
                 }
@@ -48,7 +48,7 @@ class InterruptedRestoreTest {
                 // The backup belongs to the new cluster now, and cannot be replaced by one of the old.
                 assertThatThrownBy(() -> save(backup, old, from)).hasMessageContaining("holds the backup of another cluster");
                 save(backup, next, to);
-                assertThatThrownBy(() -> restoreUntilCall(0, backup, next, to)).hasMessageContaining("the cluster has volumes already");
+                assertThatThrownBy(() -> restoreUntilCall(0, backup, next, to)).hasMessageContaining("the cluster already has volumes");
             }
         }
     }
@@ -77,7 +77,7 @@ class InterruptedRestoreTest {
                 to.delete(DeleteEntryRequest.newBuilder().setDirectory("/etc").setName("later").setIsRecursive(true).build());
                 assertThat(restoreUntilCall(0, backup, next, to)).isTrue();
                 assertThat(content(to, "/etc/later")).isEqualTo("content of /etc/later");
-                assertThat(to.find("/deleted")).as("its data is gone").isEmpty();
+                assertThat(to.find("/deleted")).as("its data was deleted").isEmpty();
                 assertThat(to.find("/a").orElseThrow().getAttributes().getUid()).isEqualTo(77);
 
                 // A filer that has lost its names looks like this, and must not take the backup along.

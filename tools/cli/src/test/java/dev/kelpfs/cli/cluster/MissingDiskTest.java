@@ -40,8 +40,8 @@ class MissingDiskTest {
                 Files.createDirectory(server.data());
                 server.start();
 
-                Await.until("the check names the server and what it lacks", Await.LONGEST, () -> cluster.shell("cluster.check").out()
-                        .contains("volume server " + server.address() + " runs without volume"));
+                Await.until("the check reports the server and its missing volumes", Await.LONGEST, () -> cluster.shell("cluster.check").out()
+                        .contains("volume server " + server.address() + " has been missing volume"));
                 cluster.shell("lock; volume.fsck -findMissingChunksInFiler -reallyDeleteFilerEntries");
                 assertThat(filer.find("/kept")).as("its data may come back").isPresent();
 
@@ -50,7 +50,7 @@ class MissingDiskTest {
                 Files.move(elsewhere, server.data());
                 server.start();
                 Await.until("the file can be read again", Await.LONGEST, () -> isReadable(filer, content.length));
-                Await.until("nothing is missing", Await.LONGEST, () -> !cluster.shell("cluster.check").out().contains("runs without"));
+                Await.until("nothing is missing", Await.LONGEST, () -> !cluster.shell("cluster.check").out().contains("has been missing"));
 
                 // This time the disk is lost for good.
                 server.stop();
@@ -58,9 +58,9 @@ class MissingDiskTest {
                 Files.createDirectory(server.data());
                 server.start();
                 // Before, what was missing the first time may still be recorded, and would be given up instead.
-                Await.until("the check names what it lacks again", Await.LONGEST, () -> cluster.shell("cluster.check").out()
-                        .contains("volume server " + server.address() + " runs without volume"));
-                Await.until("it is given up", Await.LONGEST, () -> cluster.shell("cluster.forget -missing -node=" + server.address())
+                Await.until("the check reports the missing volumes again", Await.LONGEST, () -> cluster.shell("cluster.check").out()
+                        .contains("volume server " + server.address() + " has been missing volume"));
+                Await.until("the missing volumes are forgotten", Await.LONGEST, () -> cluster.shell("cluster.forget -missing -node=" + server.address())
                         .out().matches("[1-9]\\d* missing volumes? of \\S+ forgotten\n"));
                 InProcessCluster.Ended checked = cluster.shell("lock; volume.fsck -findMissingChunksInFiler -reallyDeleteFilerEntries");
                 assertThat(filer.find("/kept")).as(checked.out() + checked.err()).isEmpty();
@@ -73,7 +73,7 @@ class MissingDiskTest {
     private static void aFullDiskGetsNoMore(InProcessCluster cluster, FilerClient filer, QuotaDisk disk, Path full) throws Exception {
         cluster.startServer("other", "rack");
         disk.full = full;
-        Await.until("all files go to the server that has room", Await.LONGEST, () -> {
+        Await.until("all files go to the server with free space", Await.LONGEST, () -> {
             int refused = disk.refused.get();
             for (int i = 0; i < 20; i++) {
                 filer.data().store("/more/" + i, new ByteArrayInputStream(new byte[10]), Entry.getDefaultInstance());

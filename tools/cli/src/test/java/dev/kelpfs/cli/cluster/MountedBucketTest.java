@@ -49,7 +49,7 @@ class MountedBucketTest {
             cluster.startServer("data", "r1");
             try (FilerClient filer = BackupDirectory.connect(cluster)) {
                 done(cluster, "remote.configure -name=c -s3.endpoint=" + storage.endpoint() + "; remote.mount -dir=/near -remote=c/b");
-                assertThat(cluster.shell("remote.configure -name=c -delete").err()).contains("is mounted at /near");
+                assertThat(cluster.shell("remote.configure -name=c -delete").err()).contains("is still mounted at /near");
                 done(cluster, "remote.cache -dir=/near -include=read; remote.cache -dir=/near -include=vanishes");
                 bothSidesChange(filer, storage);
                 try (WriteBack writing = WriteBack.start(
@@ -63,9 +63,9 @@ class MountedBucketTest {
                     filer.rename("/near/read", "/album/read");
                     delete(filer, "linked");
                     delete(filer, "deleted");
-                    Await.until("the storage has only what is still mounted, or may be needed, " + storage.keys(), Await.LONGEST,
+                    Await.until("the remote holds only objects that are still mounted or may be needed, " + storage.keys(), Await.LONGEST,
                             () -> storage.keys().equals(Set.of("linked", "other", "ours", "theirs", "vanishes")));
-                    Await.until("the later change of the storage is taken", Await.LONGEST,
+                    Await.until("the newer remote change wins", Await.LONGEST,
                             () -> content(filer, "/near/theirs").equals("replaced there later"));
                 }
                 for (String name : new String[] {"moved", "dir/below", "dir/deep/er", "read"}) {
@@ -120,13 +120,13 @@ class MountedBucketTest {
         HttpResponse<String> answer = HttpClient.newHttpClient().send(
                 HttpRequest.newBuilder(URI.create("http://" + cluster.filer().http() + "/near/replaced")).build(), BodyHandlers.ofString());
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(409);
-        assertThat(answer.body()).contains("was replaced at its remote storage");
+        assertThat(answer.body()).contains("was replaced in remote storage");
         storage.store("vanishes", bytes("something else"));
         done(cluster, "remote.uncache -dir=/near");
         assertThat(content(filer, "/near/vanishes")).isEqualTo("vanishes");
         InProcessCluster.Ended refused = cluster.shell("remote.unmount -dir=/near");
         assertThat(refused.done()).isFalse();
-        assertThat(refused.err()).contains("such as /near/vanishes");
+        assertThat(refused.err()).contains("including /near/vanishes");
         done(cluster, "remote.unmount -dir=/near -force");
         assertThat(filer.list("/near", "", "", 10)).extracting(Entry::getName).containsExactly("vanishes");
     }
@@ -138,13 +138,13 @@ class MountedBucketTest {
         try (WriteBack writing = WriteBack.start(
                 filer, "/buckets/kept", 0, Optional.empty(), InstantSource.system(), Ticker.system(), new SplittableRandom(1))) {
             version(filer, 1, "first");
-            Await.until("the object is there, " + writing, Await.LONGEST, () -> storage.has("doc", bytes("first")));
+            Await.until("the object is uploaded, " + writing, Await.LONGEST, () -> storage.has("doc", bytes("first")));
             version(filer, 2, "second");
             Await.until("the object is replaced", Await.LONGEST, () -> storage.has("doc", bytes("second")));
             // Deleted for good: the storage kept it, and refused all later versions.
             filer.delete(DeleteEntryRequest.newBuilder().setDirectory("/buckets/kept/doc.versions").setName("v_2").build());
             nameLatest(filer, 1);
-            Await.until("the version before is there again", Await.LONGEST, () -> storage.has("doc", bytes("first")));
+            Await.until("the previous version is restored", Await.LONGEST, () -> storage.has("doc", bytes("first")));
             version(filer, 3, "");
             Await.until("the object is deleted", Await.LONGEST, () -> !storage.keys().contains("doc"));
             assertThat(storage.keys()).noneMatch(key -> key.contains(".versions"));
@@ -167,13 +167,13 @@ class MountedBucketTest {
 
     private static void allBucketsAreMountedAtOnce(InProcessCluster cluster, FilerClient filer) throws Exception {
         done(cluster, "remote.mount.buckets -remote=c");
-        assertThat(filer.find("/buckets/b")).as("only listed").isEmpty();
+        assertThat(filer.find("/buckets/b")).as("dry run only").isEmpty();
         done(cluster, "remote.mount.buckets -remote=c -apply; remote.cache -dir=/buckets/b -cacheContent=false -concurrent=4");
         assertThat(filer.find("/buckets/b/ours").orElseThrow().getChunksCount()).isZero();
         done(cluster, "remote.cache -dir=/buckets/b -include=ours");
         assertThat(filer.find("/buckets/b/ours").orElseThrow().getChunksCount()).isPositive();
         done(cluster, "remote.uncache -minAge=0; fs.ls -la /buckets/b");
-        assertThat(filer.find("/buckets/b/ours").orElseThrow().getChunksCount()).as("of all mounts").isZero();
+        assertThat(filer.find("/buckets/b/ours").orElseThrow().getChunksCount()).as("uncached in all mounts").isZero();
         done(cluster, "fs.mkdir /some/thing; fs.rm -rf /some");
         assertThat(filer.find("/some")).isEmpty();
     }

@@ -27,13 +27,13 @@ final class QueuedChanges implements ChangeQueue {
     /** Whether each of the files was there when the next group was confirmed. */
     List<Boolean> awaitConfirmed() throws InterruptedException {
         List<Boolean> present = confirmed.poll(2, TimeUnit.MINUTES);
-        if (present == null) throw new AssertionError("no changes were confirmed");
+        if (present == null) throw new AssertionError("no changes were acknowledged");
         return present;
     }
 
     @Override
     public String name() {
-        return "queue of the test";
+        return "test queue";
     }
 
     @Override

@@ -126,10 +126,10 @@ class SyncedBucketsTest {
         b.done("PUT", "/plain", "");
         for (String bucket : List.of("/missing", "/plain")) {
             try (ClusterSync sync = follow("/buckets" + bucket, false)) {
-                Await.until("the latest version is there, " + sync.status(), Await.LONGEST,
+                Await.until("the latest version is synced, " + sync.status(), Await.LONGEST,
                         () -> b.send("GET", bucket + "/dir/kept", "").body().equals("new"));
                 a.done("PUT", bucket + "/dir/kept", "newest");
-                Await.until("the next version is there, " + sync.status(), Await.LONGEST,
+                Await.until("the next version is synced, " + sync.status(), Await.LONGEST,
                         () -> b.send("GET", bucket + "/dir/kept", "").body().equals("newest"));
                 assertThat(b.send("GET", bucket + "?list-type=2", "").body()).contains("dir/kept").doesNotContain("gone", ".versions");
                 assertThat(b.send("GET", bucket + "/gone", "").statusCode()).isEqualTo(404);
@@ -145,9 +145,9 @@ class SyncedBucketsTest {
         assertThat(b.send("GET", "/readyz", "").statusCode()).isEqualTo(200);
         b.cluster.servers().getFirst().stop();
         assertThat(b.send("GET", "/served/x", "").statusCode()).isEqualTo(503);
-        Await.until("it says so", Await.LONGEST, () -> b.send("GET", "/readyz", "").statusCode() == 503);
+        Await.until("the gateway reports not ready", Await.LONGEST, () -> b.send("GET", "/readyz", "").statusCode() == 503);
         b.cluster.startStopped();
-        Await.until("it serves again", Await.LONGEST, () -> b.send("GET", "/readyz", "").statusCode() == 200
+        Await.until("the gateway is serving again", Await.LONGEST, () -> b.send("GET", "/readyz", "").statusCode() == 200
                 && b.send("GET", "/served/x", "").body().equals("there"));
     }
 
@@ -161,7 +161,7 @@ class SyncedBucketsTest {
                 .setName(WantedState.path(ReportFiles.name("b", "/buckets/held")).name()).setContent(paused)
                 .setAttributes(FuseAttributes.newBuilder().setMtime(1).setFileMode(0600).setFileSize(paused.size()))).build());
         try (ClusterSync sync = follow("/buckets/held", false)) {
-            Await.until("it has something to copy, and waits", Await.LONGEST,
+            Await.until("the sync is paused with pending changes", Await.LONGEST,
                     () -> sync.status().getFirst().isPaused() && sync.status().getFirst().pending() > 0);
             assertThat(b.filer.find("/buckets/held/x")).isEmpty();
             sync.followers().getFirst().setPaused(false);
@@ -183,8 +183,8 @@ class SyncedBucketsTest {
         a.done("PUT", "/of-a/bill", "to pay", "x-amz-server-side-encryption", "aws:kms",
                 "x-amz-server-side-encryption-aws-kms-key-id", "bills");
         try (ClusterSync sync = follow("/buckets/of-a", false)) {
-            Await.until("it is named as missing", Await.LONGEST, () -> sync.status().getFirst().failed() == 1);
-            Await.until("the gateways of both sides can ask the service for its key", Await.LONGEST,
+            Await.until("the object is reported as failed", Await.LONGEST, () -> sync.status().getFirst().failed() == 1);
+            Await.until("both gateways can get the object's key from the KMS", Await.LONGEST,
                     () -> b.send("GET", "/of-a/bill", "").body().equals("to pay"));
             assertThat(sync.status().getFirst().examples().getFirst().reason()).contains("-a.path=/etc/s3");
         }
@@ -210,15 +210,15 @@ class SyncedBucketsTest {
         a.done("PUT", "/aging/x", "kept", "x-amz-server-side-encryption", "aws:kms",
                 "x-amz-server-side-encryption-aws-kms-key-id", "aging");
         try (ClusterSync sync = follow("/buckets/aging", false)) {
-            Await.until("it is there, " + sync.status(), Await.LONGEST, () -> b.filer.find("/buckets/aging/x").isPresent());
+            Await.until("the object is synced, " + sync.status(), Await.LONGEST, () -> b.filer.find("/buckets/aging/x").isPresent());
             service.rotate("aging");
             service.seal(Integer.MAX_VALUE);
-            assertThat(rewrap(ExitCode.FAILED).err()).contains("Vault is sealed", "run it again");
+            assertThat(rewrap(ExitCode.FAILED).err()).contains("Vault is sealed", "run the command again");
             service.seal(0);
             assertThat(rewrap(ExitCode.OK).out()).startsWith("1 of 1 objects");
             assertThat(rewrap(ExitCode.OK).out()).startsWith("0 of 1 objects");
             service.refuseVersionsBelow("aging", 2);
-            Await.until("the other side does not need the old version, " + sync.status(), Await.LONGEST,
+            Await.until("the other cluster no longer needs the old key version, " + sync.status(), Await.LONGEST,
                     () -> b.send("GET", "/aging/x", "").body().equals("kept"));
         }
     }

@@ -202,7 +202,7 @@ final class UnsteadyStorage implements AutoCloseable {
             exchange.sendResponseHeaders(503, -1);
             return;
         }
-        if (from > 0 && !goesOn.await(LIMIT_SECONDS, TimeUnit.SECONDS)) throw new IOException("nobody has read the beginning");
+        if (from > 0 && !goesOn.await(LIMIT_SECONDS, TimeUnit.SECONDS)) throw new IOException("the start of the object was never read");
         exchange.getResponseHeaders().set("Content-Range", "bytes " + from + "-" + (to - 1) + "/" + content.length);
         exchange.sendResponseHeaders(206, to - from);
         OutputStream out = exchange.getResponseBody();

@@ -45,19 +45,19 @@ class UnsteadyStorageTest {
                     assertThat(beginning).isEqualTo(Arrays.copyOf(content, BEGINNING));
                     assertThat(in.readAllBytes()).isEqualTo(Arrays.copyOfRange(content, BEGINNING, BYTES));
                 }
-                Await.until("the content is kept", Await.LONGEST, () -> filer.find("/near/far").orElseThrow().getChunksCount() > 0);
+                Await.until("the content is cached", Await.LONGEST, () -> filer.find("/near/far").orElseThrow().getChunksCount() > 0);
                 int reads = storage.reads();
                 try (InputStream in = get(cluster)) {
                     assertThat(in.readAllBytes()).isEqualTo(content);
                 }
-                assertThat(storage.reads()).as("requests after the content was kept").isEqualTo(reads);
+                assertThat(storage.reads()).as("remote reads after caching").isEqualTo(reads);
 
                 try (WriteBack writing = WriteBack.start(
                         filer, "/near", 0, Optional.empty(), InstantSource.system(), Ticker.system(), new SplittableRandom(1))) {
                     byte[] made = {1, 2, 3};
                     filer.data().store("/near/made", new ByteArrayInputStream(made), Entry.getDefaultInstance());
                     Await.until("it is written back, " + writing, Await.LONGEST, () -> storage.has("made", made));
-                    Await.until("the file knows it", Await.LONGEST, () -> filer.find("/near/made").orElseThrow().hasRemoteEntry());
+                    Await.until("the entry records the remote object", Await.LONGEST, () -> filer.find("/near/made").orElseThrow().hasRemoteEntry());
                 }
                 theShellChangesWhatIsKept(cluster, filer, storage);
             }
@@ -78,8 +78,8 @@ class UnsteadyStorageTest {
 
         storage.forbid("later");
         InProcessCluster.Ended closed = cluster.shell("remote.mount -dir=/closed -remote=c/b");
-        assertThat(closed.done()).as("names without contents are no mount").isFalse();
-        assertThat(closed.err()).contains("the filer cannot read files there");
+        assertThat(closed.done()).as("a mount with unreadable content must fail").isFalse();
+        assertThat(closed.err()).contains("the filer cannot read its files");
     }
 
     private static void done(InProcessCluster cluster, String line) throws Exception {

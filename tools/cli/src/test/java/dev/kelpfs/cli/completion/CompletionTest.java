@@ -81,17 +81,17 @@ class CompletionTest {
         assertThat(world.run("autocomplete.uninstall")).isEqualTo(ExitCode.OK);
         assertThat(file).doesNotExist();
 
-        Files.writeString(file, "of somebody else");
+        Files.writeString(file, "third-party script");
         assertThat(world.run("autocomplete")).isEqualTo(ExitCode.FAILED);
         assertThat(world.run("autocomplete.uninstall")).isEqualTo(ExitCode.OK);
-        assertThat(file).content().isEqualTo("of somebody else");
+        assertThat(file).content().isEqualTo("third-party script");
     }
 
     @Test
     void anUnknownShellIsTold() {
         FakeWorld world = new FakeWorld();
         assertThat(world.run("autocomplete", "tcsh")).isEqualTo(ExitCode.USAGE);
-        assertThat(world.err()).contains("there is no script for \"tcsh\"");
+        assertThat(world.err()).contains("no completion script for \"tcsh\"");
         world.environment.put("SHELL", "/bin/tcsh");
         assertThat(world.run("autocomplete")).isEqualTo(ExitCode.FAILED);
     }

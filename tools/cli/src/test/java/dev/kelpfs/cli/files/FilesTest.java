@@ -34,7 +34,7 @@ class FilesTest {
         assertThat(FileSelection.below(directory, "")).hasSize(4);
         assertThatThrownBy(() -> FileSelection.below(directory, "[")).isInstanceOf(WrongArgumentsException.class);
         assertThatThrownBy(() -> FileSelection.below(directory.resolve("none"), "")).isInstanceOf(IOException.class)
-                .hasMessageContaining("is no directory");
+                .hasMessageContaining("is not a directory");
     }
 
     @Test

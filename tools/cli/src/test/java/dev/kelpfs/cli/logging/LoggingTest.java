@@ -115,7 +115,7 @@ class LoggingTest {
         assertThat(directory.resolve("weed.ERROR")).doesNotExist();
         assertThat(printed()).isEmpty();
         LOG.error("bad");
-        assertThat(printed()).as("from the threshold on").contains("bad");
+        assertThat(printed()).as("at or above the stderr threshold").contains("bad");
         assertThat(Files.readString(directory.resolve("weed.ERROR"))).contains("bad");
     }
 

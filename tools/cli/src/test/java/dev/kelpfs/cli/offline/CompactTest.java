@@ -40,7 +40,7 @@ class CompactTest {
         byte[] compacted = VolumesOnDisk.bytes(world.disk, "plain_12.cpd");
         assertThat(compacted.length).isLessThan(dat.length);
         assertThat(VolumesOnDisk.bytes(world.disk, "plain_12.cpx")).hasSize(46 * 16);
-        assertThat(world.out()).contains("46 files copied", "plain_12.cpd", "until -commit");
+        assertThat(world.out()).contains("46 files copied", "plain_12.cpd", "until you run with -commit");
         assertThat(world.err()).isEmpty();
 
         // Another run starts anew.
@@ -72,7 +72,7 @@ class CompactTest {
         assertThat(compact("-commit")).isEqualTo(ExitCode.FAILED);
         assertThat(VolumesOnDisk.bytes(world.disk, "plain_12.dat")).isEqualTo(damaged);
         assertThat(world.disk.exists(VolumesOnDisk.DATA.resolve("plain_12.cpd"))).isFalse();
-        assertThat(world.err()).contains("a live record cannot be read", "at 143552", "-dropUnreadable");
+        assertThat(world.err()).contains("unreadable live record", "at 143552", "-dropUnreadable");
         assertThat(world.out()).isEmpty();
 
         assertThat(compact("-commit", "-dropUnreadable", "-o=json")).isEqualTo(ExitCode.OK);
@@ -89,7 +89,7 @@ class CompactTest {
         assertThat(compact("-commit")).isEqualTo(ExitCode.FAILED);
         assertThat(world.err()).contains("weed fix", "-dropUnreadable");
         assertThat(compact("-commit", "-dropUnreadable")).isEqualTo(ExitCode.OK);
-        assertThat(world.out()).contains("1 unreadable ones left out", "the new files are in place");
+        assertThat(world.out()).contains("1 unreadable files dropped", "the compacted files are committed");
         assertThat(world.err()).contains("dropped: ");
     }
 
@@ -116,7 +116,7 @@ class CompactTest {
         assertThat(compact("more")).isEqualTo(ExitCode.USAGE);
         assertThat(world.run("compact", "-dir=/data")).isEqualTo(ExitCode.USAGE);
         assertThat(world.run("compact", "-dir=/data", "-volumeId=12")).isEqualTo(ExitCode.FAILED);
-        assertThat(world.err()).contains("there is no /data/12.dat, but plain_12.dat; name its -collection");
+        assertThat(world.err()).contains("/data/12.dat does not exist, but found plain_12.dat; specify its -collection");
         assertThat(world.run("compact", "-dir=/nowhere", "-volumeId=12")).isEqualTo(ExitCode.FAILED);
         assertThat(world.out()).isEmpty();
     }

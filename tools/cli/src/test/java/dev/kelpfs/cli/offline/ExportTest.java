@@ -94,7 +94,7 @@ class ExportTest {
     @Test
     void namesFollowTheTemplateAndVersionsDoNotHideEachOther() throws IOException {
         assertThat(export("-o=/data/out.tar", "-deleted")).isEqualTo(ExitCode.OK);
-        assertThat(world.err()).contains("only a list of chunks: 12,");
+        assertThat(world.err()).contains("chunk manifest only: 12,");
         Map<String, ByteBuffer> entries = entries(VolumesOnDisk.bytes(world.disk, "out.tar"));
         assertThat(entries).hasSize(49).containsKeys("7_", "deleted/143400_238_first.bin");
         assertThat(entries.get("deleted/143400_238_first.bin").remaining()).isEqualTo(100);
@@ -116,7 +116,7 @@ class ExportTest {
         VolumesOnDisk.damage(world.disk, "plain_12.dat", 143_552 + 20 + 3);
         assertThat(export("-o=/data/out.tar")).isEqualTo(ExitCode.FAILED);
         assertThat(entries(VolumesOnDisk.bytes(world.disk, "out.tar"))).hasSize(45);
-        assertThat(world.err()).contains("left out: ", "at 143552", "1 files could not be read");
+        assertThat(world.err()).contains("skipped: ", "at 143552", "skipped 1 unreadable files");
     }
 
     @Test
@@ -125,7 +125,7 @@ class ExportTest {
         assertThat(export()).isEqualTo(ExitCode.FAILED);
         world.disk.delete(VolumesOnDisk.DATA.resolve("plain_12.idx"));
         assertThat(export("-o=/data/out.tar")).isEqualTo(ExitCode.FAILED);
-        assertThat(world.err()).contains("plain_12.idx is damaged; weed fix", "plain_12.idx is missing; weed fix");
+        assertThat(world.err()).contains("plain_12.idx is corrupt; run weed fix", "plain_12.idx is missing; run weed fix");
         assertThat(world.out()).isEmpty();
         assertThat(world.disk.exists(VolumesOnDisk.DATA.resolve("out.tar"))).isFalse();
     }
@@ -137,6 +137,6 @@ class ExportTest {
         assertThat(export("-limit=-1")).isEqualTo(ExitCode.USAGE);
         assertThat(export("-fileNameFormat={{.Size}}")).isEqualTo(ExitCode.USAGE);
         assertThat(export("-fileNameFormat={{printf .Name}}")).isEqualTo(ExitCode.USAGE);
-        assertThat(world.err()).contains("ends in .tar", "2006-01-02T15:04:05", "0 or more", "{{.Size}}", "{{printf .Name}}");
+        assertThat(world.err()).contains("must be a .tar file name", "2006-01-02T15:04:05", "must not be negative", "{{.Size}}", "{{printf .Name}}");
     }
 }

@@ -38,7 +38,7 @@ class FixTest {
         // Without the old index, a record without content cannot be distinguished from a deletion, which is reported.
         before.values().removeIf(content -> !content.hasRemaining());
         assertThat(after).isEqualTo(before);
-        assertThat(world.out()).startsWith(base + ": new index of ");
+        assertThat(world.out()).startsWith(base + ": rebuilt index with ");
     }
 
     @Test
@@ -62,7 +62,7 @@ class FixTest {
         world.disk.delete(VolumesOnDisk.DATA.resolve("plain_12.idx"));
         assertThat(world.run("fix", "/data/plain_12.dat")).isEqualTo(ExitCode.OK);
         assertThat(world.out()).contains("45 live files");
-        assertThat(world.err()).contains("1 records without content were taken for deletions");
+        assertThat(world.err()).contains("1 empty records were treated as deletions");
     }
 
     @Test
@@ -73,7 +73,7 @@ class FixTest {
 
         assertThat(world.run("fix", "/data")).isEqualTo(ExitCode.FAILED);
         assertThat(VolumesOnDisk.bytes(world.disk, "plain_12.idx")).isEqualTo(before);
-        assertThat(world.err()).contains("plain_12 is not fixed", "-ignoreError", "damaged: the record of key ", "at 143552");
+        assertThat(world.err()).contains("plain_12 was not fixed", "-ignoreError", "corrupt: the record for key ", "at offset 143552");
 
         assertThat(world.run("fix", "-ignoreError", "-o=json", "/data")).isEqualTo(ExitCode.OK);
         JsonNode told = new JsonMapper().readTree(world.out());
@@ -98,8 +98,8 @@ class FixTest {
         VolumesOnDisk.write(world.disk, "5.vif", "{\"files\":[{}]}".getBytes(StandardCharsets.US_ASCII));
         VolumesOnDisk.write(world.disk, "5.dat", VolumesOnDisk.bytes(world.disk, "plain_12.dat"));
         assertThat(world.run("fix", "/data")).isEqualTo(ExitCode.FAILED);
-        assertThat(world.out()).contains("plain_12: new index", "ttl_18: new index", "2 volumes fixed, 2 not fixed");
-        assertThat(world.err()).contains("3 is not fixed: /data/3.dat has 4 bytes", "5 is not fixed: /data/5.vif");
+        assertThat(world.out()).contains("plain_12: rebuilt index", "ttl_18: rebuilt index", "2 volumes fixed, 2 not fixed");
+        assertThat(world.err()).contains("3 was not fixed: /data/3.dat is too short for a superblock (4 bytes)", "5 was not fixed: /data/5.vif");
         assertThat(world.disk.exists(VolumesOnDisk.DATA.resolve("5.idx"))).isFalse();
     }
 
@@ -140,6 +140,6 @@ class FixTest {
         assertThat(world.run("fix", "-o=xml", "/data")).isEqualTo(ExitCode.USAGE);
         assertThat(world.run("fix", "/nowhere")).isEqualTo(ExitCode.FAILED);
         assertThat(world.run("fix", "-ecx", "/data")).isEqualTo(ExitCode.FATAL);
-        assertThat(world.err()).contains("/nowhere does not exist", "neither a directory nor the data file", "erasure coding");
+        assertThat(world.err()).contains("/nowhere does not exist", "neither a directory nor a volume data file", "offline repair of erasure-coded volumes");
     }
 }

@@ -87,7 +87,7 @@ final class VolumesOnDisk {
 
     private static byte[] resource(String name) {
         try (InputStream in = VolumesOnDisk.class.getResourceAsStream("/fixtures/storage/" + name)) {
-            if (in == null) throw new IllegalStateException("the fixture " + name + " is missing");
+            if (in == null) throw new IllegalStateException("missing fixture " + name);
             return in.readAllBytes();
         } catch (IOException failed) {
             throw new IllegalStateException(failed);

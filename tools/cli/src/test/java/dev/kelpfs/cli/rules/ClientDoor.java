@@ -46,7 +46,7 @@ record ClientDoor(FilerClient filer, InProcessCluster cluster, Path backup) impl
                             .setIsDeleteData(true).setIsRecursive(operation == Operation.DELETE_ABOVE).build());
                 }
                 case PARTS, EDIT, COPY_IN, COPY_OVER, COPY_OUT, COPY_DIRECTORY_IN, DELETE_BATCH ->
-                        throw new IllegalArgumentException(name() + " has no " + operation);
+                        throw new IllegalArgumentException(name() + " does not support " + operation);
             }
         } catch (FilerException refused) {
             if (!refused.changedNothing() || refused.reason() == FilerException.Reason.BUSY) throw refused;

@@ -42,7 +42,7 @@ final class DavDoor implements Door {
             case MOVE_IN, MOVE_OVER, MOVE_OUT, MOVE_DIRECTORY_IN, MOVE_DIRECTORY_OUT, RENAME_DIRECTORY, MOVE_ABOVE ->
                     send("MOVE", from, to);
             case DELETE, DELETE_ABOVE -> send("DELETE", from, "");
-            case RESTORE, PARTS, APPEND, EDIT, DELETE_BATCH -> throw new IllegalArgumentException(name() + " has no " + operation);
+            case RESTORE, PARTS, APPEND, EDIT, DELETE_BATCH -> throw new IllegalArgumentException(name() + " does not support " + operation);
         }
     }
 

@@ -50,7 +50,7 @@ final class HadoopDoor implements Door {
                     if (!files.delete(new Path(from), true)) throw new FileNotFoundException(from);
                 }
                 case RESTORE, PARTS, EDIT, COPY_IN, COPY_OVER, COPY_OUT, COPY_DIRECTORY_IN, DELETE_BATCH ->
-                        throw new IllegalArgumentException(name() + " has no " + operation);
+                        throw new IllegalArgumentException(name() + " does not support " + operation);
             }
         } catch (IOException refused) {
             // Hadoop has no exception for rules.

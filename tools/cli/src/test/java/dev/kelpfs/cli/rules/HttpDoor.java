@@ -45,7 +45,7 @@ final class HttpDoor implements Door {
                     send("POST", to + "?mv.from=" + from, "");
             case DELETE -> send("DELETE", from, "");
             case DELETE_ABOVE -> send("DELETE", from + "?recursive=true", "");
-            case RESTORE, COPY_DIRECTORY_IN, DELETE_BATCH -> throw new IllegalArgumentException(name() + " has no " + operation);
+            case RESTORE, COPY_DIRECTORY_IN, DELETE_BATCH -> throw new IllegalArgumentException(name() + " does not support " + operation);
         }
     }
 

@@ -74,7 +74,7 @@ final class MountDoor implements Door {
                         Files.move(local(from), local(to), StandardCopyOption.ATOMIC_MOVE);
                 case DELETE -> Files.delete(local(from));
                 case RESTORE, PARTS, COPY_IN, COPY_OVER, COPY_OUT, COPY_DIRECTORY_IN, DELETE_BATCH, DELETE_ABOVE ->
-                        throw new IllegalArgumentException(name() + " has no " + operation);
+                        throw new IllegalArgumentException(name() + " does not support " + operation);
             }
         } catch (IOException refused) {
             if (refused.getMessage().contains(FAILURE)) throw refused;

@@ -61,7 +61,7 @@ final class Results {
         EntryPath path = EntryPath.parse("/buckets/table/last");
         FileId last = id(files.store(path, "last", Entry.newBuilder()).getChunks(0));
         files.delete(path);
-        Await.until("the data of deleted files is gone", Await.LONGEST, () -> !isStored(last));
+        Await.until("the data of deleted files is removed", Await.LONGEST, () -> !isStored(last));
     }
 
     private static String problem(Result result, String path, Entry file, Map<Long, Copies> volumes) {
@@ -70,17 +70,17 @@ final class Results {
             case WRITE_ONCE -> isRuled == file.getWormEnforcedAtTsNs() > 0 ? "" : "is protected: " + !isRuled;
             case TIME_TO_LIVE -> {
                 boolean isEnding = file.getAttributes().getTtlSec() > 0;
-                if (isRuled != isEnding) yield "has " + file.getAttributes().getTtlSec() + " seconds to live";
+                if (isRuled != isEnding) yield "has a TTL of " + file.getAttributes().getTtlSec() + " seconds";
                 boolean isDataEnding = file.getChunksList().stream().anyMatch(chunk -> copies(chunk, volumes).volume.getTtl() != 0);
-                yield isDataEnding == isRuled ? "" : "has data with another time to live";
+                yield isDataEnding == isRuled ? "" : "has data with a different TTL";
             }
             case PLACE -> {
                 if (!isRuled || !result.cell.operation().storesData()) yield "";
                 boolean isWell = file.getChunksList().stream().map(chunk -> copies(chunk, volumes)).allMatch(copies ->
                         copies.volume.getReplicaPlacement() == BOTH_IN_ONE_RACK && copies.racks.equals(List.of("r2", "r2")));
-                yield isWell ? "" : "has data elsewhere";
+                yield isWell ? "" : "has misplaced data";
             }
-            case OBJECT_LOCK -> !isRuled && file.containsExtended(LockAttributes.HOLD) ? "has the lock of the original" : "";
+            case OBJECT_LOCK -> !isRuled && file.containsExtended(LockAttributes.HOLD) ? "inherited the source's legal hold" : "";
             case READ_ONLY, SHORT_NAMES, SYNCED, KEPT_DATA, OTHER_NAME, POLICY, BUCKET_POLICY, QUOTA -> "";
         };
     }

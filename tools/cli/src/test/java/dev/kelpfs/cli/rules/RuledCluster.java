@@ -62,7 +62,7 @@ final class RuledCluster implements AutoCloseable {
         Member near = cluster.add(context -> S3Server.start(s3, context.files(), context.environment()).server());
         Member apart = cluster.add(context -> S3Server.start(s3, List.of(cluster.filer()), context.environment()).server());
         open(new S3Door("S3", near.address().httpPort()));
-        open(new S3Door("S3 apart", apart.address().httpPort()));
+        open(new S3Door("S3 remote", apart.address().httpPort()));
         Member dav = cluster.add(
                 context -> WebDavServer.start(new WebDavConfig(LOOPBACK, identities), context.files(), context.environment()));
         open(new DavDoor(dav.address().httpPort()));

@@ -53,7 +53,7 @@ class RulesTest {
                 if (!problem.isEmpty()) wrong.add(cell + ": " + problem);
             }
             wrong.addAll(results.wrong());
-            assertThat(wrong).as("of %d cells", cells.size()).isEmpty();
+            assertThat(wrong).as("violations in %d cells", cells.size()).isEmpty();
         }
     }
 
@@ -73,14 +73,14 @@ class RulesTest {
         }
         boolean isRefused = !refusal.isEmpty();
         boolean isExpected = isRefused != cell.isAllowed() || cell.mayBeRefused();
-        if (isRefused && !isExpected) return "refused, " + refusal;
-        if (cell.rule() == Rule.OTHER_NAME && !files.isUnchangedElsewhere(cell)) return "changed a file that is write-once elsewhere";
+        if (isRefused && !isExpected) return "rejected, " + refusal;
+        if (cell.rule() == Rule.OTHER_NAME && !files.isUnchangedElsewhere(cell)) return "modified a hard link to a write-once file";
         Map<String, Entry> now = files.in(cell);
         Map<String, String> found = new TreeMap<>();
         for (String path : now.keySet()) found.put(path, files.content(now.get(path)));
         Map<String, String> before = Cell.filesBefore();
         boolean isRight = found.equals(isRefused ? before : operation.apply(before));
-        if (!isRight || !isExpected) return (isRefused ? "refused" : "done") + ", and the files are " + found;
+        if (!isRight || !isExpected) return (isRefused ? "rejected" : "succeeded") + ", and the files are " + found;
         if (!isRefused) results.add(cell, old, now);
         return "";
     }

@@ -81,7 +81,7 @@ final class S3Door implements Door {
                 }
                 case RESTORE, APPEND, EDIT, COPY_DIRECTORY_IN, MOVE_DIRECTORY_IN, MOVE_DIRECTORY_OUT, RENAME_DIRECTORY, MOVE_ABOVE,
                     DELETE_ABOVE ->
-                        throw new IllegalArgumentException(name() + " has no " + operation);
+                        throw new IllegalArgumentException(name() + " does not support " + operation);
             }
         } catch (SdkServiceException failed) {
             if (failed.statusCode() >= 500) throw new IOException(failed);

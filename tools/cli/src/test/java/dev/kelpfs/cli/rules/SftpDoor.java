@@ -62,11 +62,11 @@ final class SftpDoor implements Door {
                 case MOVE_OVER -> files.rename(from, to, CopyMode.Overwrite);
                 case DELETE -> files.remove(from);
                 case RESTORE, PARTS, COPY_IN, COPY_OVER, COPY_OUT, COPY_DIRECTORY_IN, DELETE_BATCH, DELETE_ABOVE ->
-                        throw new IllegalArgumentException(name() + " has no " + operation);
+                        throw new IllegalArgumentException(name() + " does not support " + operation);
             }
         } catch (SftpException refused) {
             // Programs show it to their users.
-            if (refused.getMessage().contains("General failure")) throw new AssertionError("a refusal without a reason", refused);
+            if (refused.getMessage().contains("General failure")) throw new AssertionError("rejected without a reason", refused);
             throw new RefusedException(refused.getStatus() + " " + refused.getMessage());
         }
     }

@@ -44,8 +44,8 @@ class ScaffoldTest {
         String uncommented = world.out().replaceAll("(?m)^#(?=\\[|[a-zA-Z_.]+ = )", "");
         boolean isWhole = !uncommented.contains("\"\"\"");
         Configuration all = load(name, isWhole ? uncommented : world.out());
-        assertThat(all.warnings()).as("with what is commented out").isEmpty();
-        assertThat(all.keysInFiles()).as("print only what takes effect").allMatch(ScaffoldTest::isRead);
+        assertThat(all.warnings()).as("with the commented-out settings enabled").isEmpty();
+        assertThat(all.keysInFiles()).as("samples must contain only supported keys").allMatch(ScaffoldTest::isRead);
     }
 
     private static boolean isRead(String key) {
@@ -94,7 +94,7 @@ class ScaffoldTest {
         String below = "\n[redis2.old]\nlocation = \"/archive/old/\"\nenabled = true";
         assertThatThrownBy(() -> FilerKeys.databasesForPaths(load("filer", archive + "true" + below))).hasMessageContaining("/archive/old");
         Configuration wrong = load("filer", archive.replace("/archive/", "/archive") + "true");
-        assertThatThrownBy(() -> FilerKeys.databasesForPaths(wrong)).hasMessageContaining("a slash at the end");
+        assertThatThrownBy(() -> FilerKeys.databasesForPaths(wrong)).hasMessageContaining("a trailing slash");
     }
 
     @Test
@@ -102,18 +102,18 @@ class ScaffoldTest {
         Path place = directory.resolve("etc/kelp");
         assertThat(world.run("scaffold", "-config=security", "-output=" + place)).isEqualTo(ExitCode.OK);
         assertThat(place.resolve("security.toml")).content().isEqualTo(ScaffoldCommand.sample("security"));
-        assertThat(world.err()).as("it says where").contains("wrote " + place.resolve("security.toml"));
+        assertThat(world.err()).as("reports the output path").contains("wrote " + place.resolve("security.toml"));
         Files.writeString(place.resolve("security.toml"), "mine");
         assertThat(world.run("scaffold", "-config=security", "-output=" + place)).isEqualTo(ExitCode.FAILED);
         assertThat(place.resolve("security.toml")).content().isEqualTo("mine");
-        assertThat(world.err()).contains("is there already");
+        assertThat(world.err()).contains("already exists");
     }
 
     @Test
     void aFileThatCannotBeWrittenIsAFailureWithTheReason(@TempDir Path directory) throws Exception {
         Path file = Files.writeString(directory.resolve("file"), "mine");
         assertThat(world.run("scaffold", "-config=security", "-output=" + file)).isEqualTo(ExitCode.FAILED);
-        assertThat(world.err()).contains("weed scaffold: " + file + ": it is there already");
+        assertThat(world.err()).contains("weed scaffold: " + file + ": file exists");
         assertThat(file).content().isEqualTo("mine");
         // A dangling link is no directory, and none can be created in its place.
         Path link = Files.createSymbolicLink(directory.resolve("link"), directory.resolve("gone"));

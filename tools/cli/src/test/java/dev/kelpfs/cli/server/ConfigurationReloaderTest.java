@@ -34,7 +34,7 @@ class ConfigurationReloaderTest {
     }
 
     private ServerConfiguration read(Set<String> roles) throws StartException {
-        FlagValues global = FlagValues.defaults(FlagTable.global(List.of(Flag.text("config_dir", "", "where files are looked for first"))));
+        FlagValues global = FlagValues.defaults(FlagTable.global(List.of(Flag.text("config_dir", "", "directory to search first"))));
         Invocation invocation = new Invocation(
                 global, FlagValues.defaults(new VolumeCommand().flags()), List.of(), world.context());
         return ServerConfiguration.read(invocation, List.of("volume"), roles);
@@ -68,7 +68,7 @@ class ConfigurationReloaderTest {
             world.textFiles.clear();
             reload.run();
             assertThat(applied).isEmpty();
-            assertThat(reloaded).as("whatever the settings are").hasSize(8);
+            assertThat(reloaded).as("reload hooks run even if the settings are invalid").hasSize(8);
         }
     }
 
@@ -93,7 +93,7 @@ class ConfigurationReloaderTest {
         assertThat(identity).hasToString("CN=before");
         try (ConfigurationReloader reload = new ConfigurationReloader(configuration, "", Ticker.system())) {
             store(authority.issue("after"));
-            Await.until("the new certificate is shown", Duration.ofSeconds(60), () -> identity.toString().equals("CN=after"));
+            Await.until("the new certificate is served", Duration.ofSeconds(60), () -> identity.toString().equals("CN=after"));
             reload.run();
         }
     }
@@ -119,11 +119,11 @@ class ConfigurationReloaderTest {
         ServerConfiguration configuration = read(roles);
         for (String role : roles) {
             assertThat(configuration.tls(role).grpc()).as("gRPC port of %s", role).isPresent();
-            assertThat(configuration.tls(role).outgoingGrpc()).as("calls of %s", role).isPresent();
+            assertThat(configuration.tls(role).outgoingGrpc()).as("outgoing calls of %s", role).isPresent();
             if (!role.equals("s3")) assertThat(configuration.tls(role).http()).as("HTTP port of %s", role).isPresent();
         }
         assertThat(configuration.tls().client().grpc()).as("tools").isPresent();
-        assertThat(read(Set.of("webdav")).tls("webdav").outgoingGrpc()).as("calls of webdav").isPresent();
+        assertThat(read(Set.of("webdav")).tls("webdav").outgoingGrpc()).as("outgoing calls of webdav").isPresent();
     }
 
     @Test
@@ -131,7 +131,7 @@ class ConfigurationReloaderTest {
         assertRefused("[https.volume]\ncert = \"v.crt\"\nkey = \"v.key\"\n", "v.crt", "does not exist", "line 2");
         assertRefused("[https.volume]\nkey = \"v.key\"\n", "https.volume.cert is not");
         assertRefused("[tls]\nmin_version = \"SSL 2\"\n", "SSL 2");
-        assertRefused("[guard", "no valid TOML");
+        assertRefused("[guard", "not valid TOML");
         world.environment.put("WEED_TLS_CERT_REFRESH_INTERVAL", "often");
         assertRefused("", "WEED_TLS_CERT_REFRESH_INTERVAL", "often");
     }

@@ -11,13 +11,13 @@ class EventQueuesTest {
     /** The paths of webhooks are secrets, which users of buckets and readers of logs must not see. */
     @Test
     void targetsToWhichNothingCanBeSentAreRefused() {
-        refused("of the machine itself", Map.of("kind", "webhook", "endpoint", "http://169.254.1.1/secret"),
-                "network where none is expected");
+        refused("link-local address", Map.of("kind", "webhook", "endpoint", "http://169.254.1.1/secret"),
+                "in a disallowed network");
         refused("no endpoint", Map.of("kind", "webhook"), "endpoint must be a URL");
         refused("no scheme", Map.of("kind", "webhook", "endpoint", "example.com/secret"), "endpoint must be a URL");
-        refused("a blank", Map.of("kind", "webhook", "endpoint", "https://example.com/a secret"),
+        refused("space in URL", Map.of("kind", "webhook", "endpoint", "https://example.com/a secret"),
                 "Illegal character in path at position 21");
-        refused("no such kind", Map.of("kind", "mqtt", "url", "mqtt://localhost/secret"), "webhook, kafka, nats or amqp, got \"mqtt\"");
+        refused("unknown kind", Map.of("kind", "mqtt", "url", "mqtt://localhost/secret"), "webhook, kafka, nats or amqp, got \"mqtt\"");
     }
 
     private static void refused(String name, Map<String, String> settings, String reason) {

@@ -64,8 +64,8 @@ class IndexKindTest {
         startVolume("-dir=/a", "-index=" + kind);
         startServer("-dir=/a", "-volume.index=" + kind);
         assertThat(log.list).extracting(ILoggingEvent::getFormattedMessage).containsExactly(
-                "-index=" + kind + ": indexes live in memory in this release",
-                "-volume.index=" + kind + ": indexes live in memory in this release");
+                "-index=" + kind + ": indexes are kept in memory in this release",
+                "-volume.index=" + kind + ": indexes are kept in memory in this release");
         assertThat(log.list).extracting(ILoggingEvent::getLevel).containsOnly(Level.WARN);
     }
 

@@ -103,7 +103,7 @@ class PluginStoreTest extends FilerStoreContract {
         Path plugins = Files.createDirectory(place.resolve("plugins"));
         Files.setPosixFilePermissions(plugins, PosixFilePermissions.fromString("rwxrwxrwx"));
         assertThatThrownBy(() -> choice(place, "[plugin.jdbc]\nenabled = true\n"))
-                .isInstanceOf(ConfigurationException.class).hasMessageContaining("every user of this machine can write to " + plugins);
+                .isInstanceOf(ConfigurationException.class).hasMessageContaining(plugins + " is world-writable");
     }
 
     @Test

@@ -179,22 +179,22 @@ class RpcAccessTest {
                         assertThat(call(stranger, server, method)).as("%s with %s", method, settings)
                                 .isEqualTo(isListOnly ? Code.PERMISSION_DENIED : Code.UNAUTHENTICATED);
                         if (!isListOnly) {
-                            assertThat(call(stranger, server, method, forFile)).as("%s with a token for a file", method)
+                            assertThat(call(stranger, server, method, forFile)).as("%s with a file token", method)
                                     .isEqualTo(Code.UNAUTHENTICATED);
                         }
                     }
                     Code ping = call(known, server, ping(methods.get(server)));
-                    assertThat(ping).as("who has the key, with %s", settings).isEqualTo(isListOnly ? Code.PERMISSION_DENIED : Code.OK);
+                    assertThat(ping).as("caller with the key, with %s", settings).isEqualTo(isListOnly ? Code.PERMISSION_DENIED : Code.OK);
                 }
             }
 
             guard(SecuritySettings.OPEN.withVolumes(KEY).withWhiteList("127.0.0.0/8"));
             for (Server server : servers) {
-                assertThat(call(stranger, server, ping(methods.get(server)))).as("a listed address").isEqualTo(Code.OK);
+                assertThat(call(stranger, server, ping(methods.get(server)))).as("white-listed address").isEqualTo(Code.OK);
             }
             guard(new SecuritySettings(KEY, KEY, List.of("10.1.2.3"), true, List.of()));
             for (Server server : servers) {
-                assertThat(call(stranger, server, ping(methods.get(server)))).as("in trust").isEqualTo(Code.OK);
+                assertThat(call(stranger, server, ping(methods.get(server)))).as("with a trusted network").isEqualTo(Code.OK);
             }
             for (String method : List.of("AllocateVolume", "VolumeDelete", "CopyFile", "ReadNeedleBlob")) {
                 assertThat(call(stranger, servers.get(1), "volume_server_pb.VolumeServer/" + method)).as("as in SeaweedFS")
@@ -203,7 +203,7 @@ class RpcAccessTest {
             for (List<String> whiteList : List.of(List.<String>of(), List.of("10.1.2.3"))) {
                 guard(new SecuritySettings(KEY, KEY, whiteList, true, List.of()));
                 for (String method : List.of("kelp_pb.RaftTransport/Exchange", "kelp_pb.Masters/Introduce", "kelp_pb.Masters/Join")) {
-                    assertThat(call(stranger, servers.get(0), method)).as("%s in trust", method)
+                    assertThat(call(stranger, servers.get(0), method)).as("%s with a trusted network", method)
                             .isIn(Code.UNAUTHENTICATED, Code.PERMISSION_DENIED);
                     assertThat(call(known, servers.get(0), method)).as("%s with the key", method)
                             .isNotIn(Code.UNAUTHENTICATED, Code.PERMISSION_DENIED);
@@ -221,7 +221,7 @@ class RpcAccessTest {
             for (Map.Entry<String, String> row : RightsTables.routes().get(kinds.get(i)).entrySet()) {
                 // A file that nobody has.
                 String path = row.getKey().replace("*", row.getKey().startsWith("/") ? "none" : "/3,01637037d6");
-                boolean isOpen = row.getValue().equals("everybody");
+                boolean isOpen = row.getValue().equals("anyone");
                 HttpURLConnection request = (HttpURLConnection) URI.create("http://" + servers.get(i).address().http() + path).toURL()
                         .openConnection();
                 request.setInstanceFollowRedirects(false);
@@ -231,7 +231,7 @@ class RpcAccessTest {
                     request.setRequestProperty("Upload-Length", "1");
                 }
                 int status = request.getResponseCode();
-                assertThat(status == 401).as("%s of %s is for %s, answer %s", path, kinds.get(i), row.getValue(), status)
+                assertThat(status == 401).as("%s on %s allows %s, got status %s", path, kinds.get(i), row.getValue(), status)
                         .isEqualTo(!isOpen);
             }
         }

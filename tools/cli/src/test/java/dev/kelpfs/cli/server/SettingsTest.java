@@ -112,7 +112,7 @@ class SettingsTest {
         assertThat(follower()).isEqualTo(new MasterFollowerConfig(
                 new ServerSettings("10.0.0.7", Listeners.on("10.0.0.7", 9334)), List.of(ServerAddress.of("localhost", 9333))));
         List<ServerAddress> two = List.of(ServerAddress.of("a", 1), ServerAddress.of("b", 2));
-        assertThat(follower("-masters=a:1,b:2").masters()).as("the older name").isEqualTo(two);
+        assertThat(follower("-masters=a:1,b:2").masters()).as("legacy flag name").isEqualTo(two);
         assertThat(follower("-masters=c:3", "-master=a:1,b:2", "-ip.bind=127.0.0.1").masters()).isEqualTo(two);
         assertThat(follower("-ip.bind=127.0.0.1").server().listeners().bindHost()).isEqualTo("127.0.0.1");
         assertThatThrownBy(() -> follower("-master=,")).isInstanceOf(StartException.class).hasMessageContaining("at least one master");
@@ -209,7 +209,7 @@ class SettingsTest {
     void aDayOfLifecycleRulesCanBeShorterForTrials() throws StartException {
         assertThat(server("-s3").s3().orElseThrow().options().lifecycleDay()).isEqualTo(Duration.ofHours(24));
         assertThat(server("-s3", "-s3.lifecycleDay=10s").s3().orElseThrow().options().lifecycleDay()).isEqualTo(Duration.ofSeconds(10));
-        assertThatThrownBy(() -> server("-s3", "-s3.lifecycleDay=9s").s3()).hasMessageContaining("10s to 24h");
+        assertThatThrownBy(() -> server("-s3", "-s3.lifecycleDay=9s").s3()).hasMessageContaining("between 10s and 24h");
     }
 
     @Test
@@ -235,7 +235,7 @@ class SettingsTest {
                 .hasMessageContaining("weed filer.import -from=/names -defaultStoreDir=/names");
         world.environment.put("WEED_LEVELDB2_DIR", "/new");
         world.disk.createDirectories(Path.of("/d/filer/CURRENT"));
-        assertThatThrownBy(() -> server("-filer", "-dir=/d").filer()).hasMessageContaining("the names of this filer are in /d/filer");
+        assertThatThrownBy(() -> server("-filer", "-dir=/d").filer()).hasMessageContaining("this filer's metadata is in /d/filer");
     }
 
     @Test
@@ -282,7 +282,7 @@ class SettingsTest {
     void aHomeOfAnotherUserIsLookedUp() throws StartException {
         world.textFiles.put("/etc/passwd", "root:x:0:0::/root:/bin/sh\nlee:x:7:7::/home/lee:/bin/sh\n");
         assertThat(volume("-dir=~lee/v").directories().getFirst().path()).isEqualTo(Path.of("/home/lee/v"));
-        assertThatThrownBy(() -> volume("-dir=~max/v")).hasMessageContaining("there is no such user");
+        assertThatThrownBy(() -> volume("-dir=~max/v")).hasMessageContaining("unknown user");
     }
 
     @Test
@@ -336,7 +336,7 @@ class SettingsTest {
     void flagsWithoutEffectAreToldOnlyWhenSomebodyChangedThem() throws StartException {
         assertThat(FlagWarnings.of(invocation(new ServerCommand(), "-dir=/1", "-master.resumeState=1").flags())).isEmpty();
         assertThat(FlagWarnings.of(invocation(new ServerCommand(), "-iam", "-master.garbageThreshold=0.5").flags()))
-                .as("the threshold has one").singleElement().asString().startsWith("-iam has no effect yet");
+                .as("only -iam is reported; the threshold takes effect").singleElement().asString().startsWith("-iam has no effect yet");
         assertThat(master("-garbageThreshold=0.5", "-maxParallelVacuumPerServer=3").maintenance())
                 .isEqualTo(new Maintenance(0.5, 3, "", 17, RepairSettings.DEFAULT, EncodingSettings.OFF));
     }

@@ -76,11 +76,11 @@ class TimeToLiveTest {
         assertThat(send("GET", url, "").statusCode()).isEqualTo(404);
         assertThat(send("HEAD", url, "").statusCode()).isEqualTo(404);
         assertThat(send("DELETE", url, "").statusCode()).isEqualTo(404);
-        assertThat(filesOf(volumeId)).as("the volume waits for its own time").isNotEmpty();
+        assertThat(filesOf(volumeId)).as("the volume has not expired yet").isNotEmpty();
 
         ahead.set(Duration.ofMinutes(4));
-        Await.until("its files are gone", TIMEOUT, () -> filesOf(volumeId).isEmpty());
-        Await.until("the master knows it no more", TIMEOUT,
+        Await.until("the volume's files are deleted", TIMEOUT, () -> filesOf(volumeId).isEmpty());
+        Await.until("the master has dropped the volume", TIMEOUT,
                 () -> master("/dir/lookup?volumeId=" + volumeId).statusCode() == 404);
         // On a slow machine the master has made other volumes meanwhile, ahead of need.
         Await.until("its slot is free", TIMEOUT,
@@ -88,9 +88,9 @@ class TimeToLiveTest {
         assertThat(send("GET", url, "").statusCode()).isEqualTo(404);
 
         String next = assign("collection=news&ttl=1m");
-        assertThat(next.substring(next.lastIndexOf('/'))).as("no id comes twice").doesNotStartWith("/" + volumeId + ",");
+        assertThat(next.substring(next.lastIndexOf('/'))).as("volume ids are never reused").doesNotStartWith("/" + volumeId + ",");
         assertThat(send("PUT", next, "the next bulletin").statusCode()).isEqualTo(201);
-        assertThat(send("GET", next, "").body()).as("it has the time of its volume").isEqualTo("the next bulletin");
+        assertThat(send("GET", next, "").body()).as("the file inherits its volume's TTL").isEqualTo("the next bulletin");
         ahead.set(Duration.ofMinutes(4).plusSeconds(65));
         assertThat(send("GET", next, "").statusCode()).isEqualTo(404);
     }

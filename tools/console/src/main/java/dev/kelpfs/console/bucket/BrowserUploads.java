@@ -37,8 +37,8 @@ public final class BrowserUploads {
         String bucket = visit.parameter("bucket");
         String key = visit.parameter("key");
         String upload = visit.parameter("upload");
-        if (bucket.isEmpty() || key.isEmpty()) throw new HttpException(400, "bucket and key must be there");
-        if (!visit.isChange() && !visit.parameter("step").equals("parts")) throw new HttpException(405, "uploads are sent by POST");
+        if (bucket.isEmpty() || key.isEmpty()) throw new HttpException(400, "bucket and key are required");
+        if (!visit.isChange() && !visit.parameter("step").equals("parts")) throw new HttpException(405, "uploads require POST");
         return switch (visit.parameter("step")) {
             case "whole" -> whole(visit, bucket, key);
             case "start" -> respond("upload", storage.ask(s3 -> s3.createMultipartUpload(wanted -> wanted.bucket(bucket).key(key)
@@ -53,7 +53,7 @@ public final class BrowserUploads {
     }
 
     private Response whole(Visit visit, String bucket, String key) {
-        visit.changes("object " + key + " of bucket " + bucket + " uploaded");
+        visit.changes("object " + key + " uploaded to bucket " + bucket);
         RequestBody body = body(visit.request());
         storage.ask(s3 -> s3.putObject(wanted -> wanted.bucket(bucket).key(key).contentType(type(visit))
                 .overrideConfiguration(UserStorage.as(visit.session())), body));
@@ -62,8 +62,7 @@ public final class BrowserUploads {
 
     private Response part(Visit visit, String bucket, String key, String upload) {
         String number = visit.parameter("number");
-        if (!number.matches("[1-9][0-9]{0,4}")) throw new HttpException(400, "number must be that of a part, from 1, got \"" + number
-                + "\"");
+        if (!number.matches("[1-9][0-9]{0,4}")) throw new HttpException(400, "number must be a part number starting at 1, got \"" + number + "\"");
         RequestBody body = body(visit.request());
         storage.ask(s3 -> s3.uploadPart(wanted -> wanted.bucket(bucket).key(key).uploadId(upload).partNumber(Integer.valueOf(number))
                 .overrideConfiguration(UserStorage.as(visit.session())), body));
@@ -72,8 +71,8 @@ public final class BrowserUploads {
 
     private static RequestBody body(Request request) {
         long length = request.contentLength();
-        if (length == Request.UNKNOWN_LENGTH) throw new HttpException(411, "an upload must have a Content-Length");
-        if (length > MOST_BYTES) throw new HttpException(413, "more than 64 MiB must be sent in parts");
+        if (length == Request.UNKNOWN_LENGTH) throw new HttpException(411, "uploads require a Content-Length header");
+        if (length > MOST_BYTES) throw new HttpException(413, "uploads larger than 64 MiB must use multipart upload");
         return RequestBody.fromInputStream(new BodyInputStream(request.body()), length);
     }
 
@@ -87,12 +86,12 @@ public final class BrowserUploads {
     }
 
     private Response end(Visit visit, String bucket, String key, String upload) {
-        visit.changes("object " + key + " of bucket " + bucket + " uploaded");
+        visit.changes("object " + key + " uploaded to bucket " + bucket);
         List<CompletedPart> all = parts(visit, bucket, key, upload).stream()
                 .map(part -> CompletedPart.builder().partNumber(part.partNumber()).eTag(part.eTag()).build()).toList();
         String expected = visit.parameter("number");
         if (!expected.equals(all.size() + "")) {
-            throw new HttpException(409, "the upload has " + all.size() + " parts, expected " + expected + "; send the missing ones again");
+            throw new HttpException(409, "the upload has " + all.size() + " parts, expected " + expected + "; upload the missing parts again");
         }
         storage.ask(s3 -> s3.completeMultipartUpload(wanted -> wanted.bucket(bucket).key(key).uploadId(upload)
                 .multipartUpload(parts -> parts.parts(all)).overrideConfiguration(UserStorage.as(visit.session()))));
@@ -104,10 +103,10 @@ public final class BrowserUploads {
         String bucket = visit.required("bucket");
         String key = PageLinks.key(visit.required("key"));
         String version = visit.required("version");
-        visit.changes("object " + key + " of bucket " + bucket + " set back to version " + version);
+        visit.changes("object " + key + " in bucket " + bucket + " restored to version " + version);
         storage.ask(s3 -> s3.copyObject(wanted -> wanted.sourceBucket(bucket).sourceKey(key).sourceVersionId(version)
                 .destinationBucket(bucket).destinationKey(key).overrideConfiguration(UserStorage.as(visit.session()))));
-        return visit.done("This version is the latest now.", PageLinks.to("object", "bucket", bucket, "key", key));
+        return visit.done("Version restored. It is now the current version.", PageLinks.to("object", "bucket", bucket, "key", key));
     }
 
     private static String type(Visit visit) {

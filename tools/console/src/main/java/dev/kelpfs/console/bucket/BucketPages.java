@@ -66,14 +66,14 @@ public final class BucketPages {
         boolean mayCreate = visit.session().mayAnywhere("s3:CreateBucket");
         return visit.show("Buckets", "s3.bucket.list", Html.of("{}{}{}", Html.of("""
                 <form method="post" action="bucket-create" class="line">
-                <input name="name" required minlength="3" maxlength="63" pattern="[a-z0-9][a-z0-9.\\-]+[a-z0-9]" placeholder="New bucket"
-                 aria-label="Name of a new bucket" title="3 to 63 lower-case letters, digits, dots and hyphens" spellcheck="false">
-                <label class="check"><input type="checkbox" name="versions" value="on"> keep versions</label>
-                <button class="main">Create</button>
+                <input name="name" required minlength="3" maxlength="63" pattern="[a-z0-9][a-z0-9.\\-]+[a-z0-9]" placeholder="Bucket name"
+                 aria-label="Bucket name" title="3 to 63 lowercase letters, numbers, periods and hyphens" spellcheck="false">
+                <label class="check"><input type="checkbox" name="versions" value="on"> Enable versioning</label>
+                <button class="main">Create bucket</button>
                 </form>
                 """).when(mayCreate), Table.of("Buckets", List.of("Name", "#Size", "Quota", "Created", "-Delete"), rows,
-                        mayCreate ? "No buckets yet. Name the first one above." : "There is no bucket that you may see."),
-                Table.more(PageLinks.to("buckets", "from", next), "More buckets").when(!next.isEmpty())));
+                        mayCreate ? "No buckets yet. Create one above." : "You do not have access to any buckets."),
+                Table.more(PageLinks.to("buckets", "from", next), "Next page").when(!next.isEmpty())));
     }
 
     private Html row(Visit visit, Bucket bucket, Entry entry) {
@@ -92,14 +92,14 @@ public final class BucketPages {
                 <details class="menu danger"><summary>Delete</summary>
                 <form method="post" action="bucket-delete" class="stack">
                 <input type="hidden" name="name" value="{}">
-                <p>Deletes the bucket with {} in it. This cannot be undone.</p>
-                <label>Type its name <input name="typed" required autocomplete="off" spellcheck="false"></label>
+                <p>Permanently deletes the bucket and its contents ({}). This action cannot be undone.</p>
+                <label>Type the bucket name to confirm <input name="typed" required autocomplete="off" spellcheck="false"></label>
                 <button class="danger">Delete {}</button></form></details>
-                """, bucket, bytes.isPresent() ? Amounts.bytes(bytes.getAsLong()) : "everything", bucket);
+                """, bucket, bytes.isPresent() ? Amounts.bytes(bytes.getAsLong()) : "all objects", bucket);
     }
 
     private static Html quota(OptionalLong bytes, OptionalLong quota) {
-        if (quota.isEmpty()) return Html.of("<span class=\"quiet\">none</span>");
+        if (quota.isEmpty()) return Html.of("<span class=\"quiet\">None</span>");
         long used = bytes.orElse(0);
         return Html.of("<meter min=\"0\" max=\"{}\" high=\"{}\" value=\"{}\" aria-label=\"{} of {} used\"></meter> {}", quota.getAsLong(),
                 quota.getAsLong() / 10 * 9, used, Amounts.bytes(used), Amounts.bytes(quota.getAsLong()), Amounts.size(quota.getAsLong()));
@@ -113,7 +113,7 @@ public final class BucketPages {
             storage.ask(s3 -> s3.putBucketVersioning(bucket -> bucket.bucket(name).overrideConfiguration(UserStorage.as(visit.session()))
                     .versioningConfiguration(versions -> versions.status(BucketVersioningStatus.ENABLED))));
         }
-        return visit.done("The bucket " + name + " is there. Drag files or folders onto this page.",
+        return visit.done("Bucket " + name + " created. Drag and drop files or folders here to upload them.",
                 PageLinks.to("objects", "bucket", name));
     }
 
@@ -131,8 +131,7 @@ public final class BucketPages {
 
     private Response delete(Visit visit) throws IOException {
         String name = visit.required("name");
-        if (!visit.required("typed").equals(name)) throw new HttpException(400, "you typed another name than " + name
-                + "; nothing was deleted");
+        if (!visit.required("typed").equals(name)) throw new HttpException(400, "the confirmation does not match the bucket name " + name + "; nothing was deleted");
         visit.changes("bucket " + name + " deleted");
         try {
             deleteEmpty(visit, name);
@@ -143,7 +142,7 @@ public final class BucketPages {
             new Emptying(storage, visit.session()).empty(name);
             deleteEmpty(visit, name);
         }
-        return visit.done("The bucket " + name + " is deleted.", "buckets");
+        return visit.done("Bucket " + name + " deleted.", "buckets");
     }
 
     private void deleteEmpty(Visit visit, String name) {

@@ -45,13 +45,14 @@ final class CorsRules {
                             <button name="remove" value="{}" class="danger">Remove</button></form>""", bucket, rules.get(number).hashCode(),
                             number).when(mayChange)));
         }
-        return Html.of("<section><h2>Web pages that use it</h2>{}{}</section>",
-                Table.of("Web pages", List.of("Site", "Requests", "-Remove"), rows, "Browsers let no page of another site read it."),
+        return Html.of("<section><h2>CORS rules</h2>{}{}</section>",
+                Table.of("CORS rules", List.of("Allowed origins", "Allowed methods", "-Remove"), rows, "No CORS rules. Browsers block cross-origin access to this bucket."),
                 Html.of("""
                         <form method="post" action="bucket-cors" class="line"><input type="hidden" name="bucket" value="{}">
-                        <label>Pages of <input name="origins" required placeholder="https://app.example.com" spellcheck="false"></label>
-                        <label>may <select name="may"><option value="read">read<option value="write">read and write</select></label>
-                        <button>Add</button></form>""", bucket).when(mayChange));
+                        <label>Origins <input name="origins" required placeholder="https://app.example.com" spellcheck="false"></label>
+                        <label>Access <select name="may"><option value="read">Read-only<option
+                        value="write">Read and write</select></label>
+                        <button>Add rule</button></form>""", bucket).when(mayChange));
     }
 
     /** Adds or removes a rule; the others stay as they are. */
@@ -62,7 +63,7 @@ final class CorsRules {
         if (removed.isEmpty()) {
             List<String> origins = Arrays.stream(visit.required("origins").split("[\\s,]+")).filter(each -> !each.isEmpty()).toList();
             boolean isWriting = visit.field("may").equals("write");
-            visit.changes("pages of " + String.join(", ", origins) + " may " + (isWriting ? "write" : "read") + " bucket " + bucket);
+            visit.changes("CORS rule added to bucket " + bucket + ": " + (isWriting ? "write" : "read") + " access for " + String.join(", ", origins));
             rules.add(CORSRule.builder().allowedOrigins(origins).allowedMethods(isWriting ? WRITING : READING).allowedHeaders("*")
                     .exposeHeaders("ETag").build());
         } else {
@@ -70,10 +71,9 @@ final class CorsRules {
             boolean isThere = removed.matches("[0-9]{1,3}") && Integer.parseInt(removed) < rules.size()
                     && visit.field("rule").equals(rules.get(Integer.parseInt(removed)).hashCode() + "");
             if (!isThere) {
-                throw new HttpException(409, "this rule is gone already");
+                throw new HttpException(409, "this rule no longer exists");
             }
-            visit.changes("rule for pages of " + rules.remove(Integer.parseInt(removed)).allowedOrigins() + " of bucket " + bucket
-                    + " removed");
+            visit.changes("CORS rule for " + rules.remove(Integer.parseInt(removed)).allowedOrigins() + " removed from bucket " + bucket);
         }
         if (rules.isEmpty()) {
             storage.ask(s3 -> s3.deleteBucketCors(of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(visit.session()))));
@@ -81,6 +81,6 @@ final class CorsRules {
             storage.ask(s3 -> s3.putBucketCors(of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(visit.session()))
                     .corsConfiguration(all -> all.corsRules(rules))));
         }
-        return visit.done(removed.isEmpty() ? "The rule is there." : "The rule is gone.", PageLinks.to("bucket", "name", bucket));
+        return visit.done(removed.isEmpty() ? "CORS rule added." : "CORS rule removed.", PageLinks.to("bucket", "name", bucket));
     }
 }

@@ -54,7 +54,7 @@ final class Emptying {
         tries = first.filter(object::equals).isPresent() ? tries + 1 : 1;
         first = Optional.of(object);
         if (tries > MOST_TRIES) throw new HttpException(409,
-                object.key() + " is still there after it was deleted " + MOST_TRIES + " times");
+                object.key() + " still exists after " + MOST_TRIES + " delete attempts");
     }
 
     /** @param objects a thousand at most */
@@ -63,7 +63,7 @@ final class Emptying {
                 .overrideConfiguration(UserStorage.as(session)).delete(all -> all.objects(objects).quiet(true))));
         if (done.errors().isEmpty()) return;
         var first = done.errors().getFirst();
-        throw new HttpException(409, first.key() + " cannot be deleted: " + first.message());
+        throw new HttpException(409, "cannot delete " + first.key() + ": " + first.message());
     }
 
     private static ObjectIdentifier identifier(String key, String version) {

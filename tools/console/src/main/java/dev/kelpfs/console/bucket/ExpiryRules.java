@@ -44,20 +44,20 @@ final class ExpiryRules {
         for (LifecycleRule rule : rules(visit.session(), bucket)) {
             rows.add(Html.of("""
                     <tr><th scope="row">{}<td>{}<td>{}""",
-                    prefix(rule).isEmpty() ? "all objects" : prefix(rule), rule.expiration() != null && rule.expiration().days() != null
-                            ? "after " + Amounts.count(rule.expiration().days(), "day") : "another rule", Html.of("""
+                    prefix(rule).isEmpty() ? "All objects" : prefix(rule), rule.expiration() != null && rule.expiration().days() != null
+                            ? "Expire after " + Amounts.count(rule.expiration().days(), "day") : "Other", Html.of("""
                             <form method="post" action="bucket-expiry"><input type="hidden" name="bucket" value="{}">
                             <button name="remove" value="{}" class="danger">Remove</button></form>""", bucket, rule.id()).when(mayChange)));
         }
         String prefix = visit.parameter("prefix");
         String days = visit.parameter("days");
         return Html.of("""
-                <section id="expiry"><h2>Deleted by age</h2>{}{}</section>
-                """, Table.of("Rules", List.of("Objects", "Deleted", "-Remove"), rows, "Nothing is deleted by its age."), Html.of("""
+                <section id="expiry"><h2>Lifecycle rules</h2>{}{}</section>
+                """, Table.of("Lifecycle rules", List.of("Prefix", "Action", "-Remove"), rows, "No lifecycle rules."), Html.of("""
                 <form method="get" action="bucket#expiry" class="line"><input type="hidden" name="name" value="{}">
-                <label>Names that begin with <input name="prefix" value="{}" spellcheck="false"></label>
-                <label>after <input name="days" type="number" min="1" max="36500" value="{}" required> days</label>
-                <button>What would be deleted today?</button></form>{}
+                <label>Prefix <input name="prefix" value="{}" spellcheck="false"></label>
+                <label>Expire after <input name="days" type="number" min="1" max="36500" value="{}" required> days</label>
+                <button>Preview rule</button></form>{}
                 """, bucket, prefix, days, days.isEmpty() ? Html.NONE : preview(visit, bucket, prefix, days(days))).when(mayChange));
     }
 
@@ -67,7 +67,7 @@ final class ExpiryRules {
 
     private static int days(String text) {
         if (text.matches("[1-9][0-9]{0,4}")) return Integer.parseInt(text);
-        throw new HttpException(400, "objects are deleted after 1 to 99999 days, got " + text);
+        throw new HttpException(400, "expiration must be between 1 and 99999 days, got " + text);
     }
 
     private Html preview(Visit visit, String bucket, String prefix, int days) {
@@ -91,9 +91,9 @@ final class ExpiryRules {
         return Html.of("""
                 <form method="post" action="bucket-expiry" class="line"><input type="hidden" name="bucket" value="{}">
                 <input type="hidden" name="prefix" value="{}"><input type="hidden" name="days" value="{}">
-                <p>Today it would delete <strong>{}</strong>, {}{}.</p><button class="danger">Make this rule</button></form>
+                <p>This rule would expire <strong>{}</strong> ({}) today{}.</p><button class="danger">Create rule</button></form>
                 """, bucket, prefix, days, Amounts.count(objects, "object"), Amounts.bytes(bytes),
-                next == null ? "" : ", among the first " + Amounts.grouped(1000L * MOST_PAGES));
+                next == null ? "" : ", based on the first " + Amounts.grouped(1000L * MOST_PAGES) + " objects");
     }
 
     /** Adds or removes a rule; the others stay as they are. */
@@ -104,11 +104,11 @@ final class ExpiryRules {
         if (removed.isEmpty()) {
             int days = days(visit.required("days"));
             String prefix = visit.field("prefix");
-            visit.changes("objects of bucket " + bucket + " that begin with \"" + prefix + "\" are deleted after " + days + " days");
+            visit.changes("lifecycle rule added to bucket " + bucket + ": expire objects with prefix \"" + prefix + "\" after " + days + " days");
             rules.add(LifecycleRule.builder().id("after-" + days + "-days-" + Integer.toHexString(prefix.hashCode()))
                     .status(ExpirationStatus.ENABLED).filter(filter -> filter.prefix(prefix)).expiration(end -> end.days(days)).build());
         } else {
-            visit.changes("rule " + removed + " of bucket " + bucket + " removed");
+            visit.changes("lifecycle rule " + removed + " removed from bucket " + bucket);
             rules.removeIf(rule -> rule.id().equals(removed));
         }
         if (rules.isEmpty()) {
@@ -117,6 +117,6 @@ final class ExpiryRules {
             storage.ask(s3 -> s3.putBucketLifecycleConfiguration(of -> of.bucket(bucket)
                     .overrideConfiguration(UserStorage.as(visit.session())).lifecycleConfiguration(all -> all.rules(rules))));
         }
-        return visit.done(removed.isEmpty() ? "The rule is there." : "The rule is gone.", PageLinks.to("bucket", "name", bucket));
+        return visit.done(removed.isEmpty() ? "Lifecycle rule created." : "Lifecycle rule removed.", PageLinks.to("bucket", "name", bucket));
     }
 }

@@ -46,29 +46,29 @@ final class NotificationRules {
                             <form method="post" action="bucket-events"><input type="hidden" name="bucket" value="{}">
                             <button name="remove" value="{}" class="danger">Remove</button></form>""", bucket, rule.id()).when(mayChange)));
         }
-        return Html.of("<section><h2>Events</h2>{}{}</section>",
-                Table.of("Events", List.of("Sent to", "Events", "Objects", "-Remove"), rows, "No program hears what happens here."),
+        return Html.of("<section><h2>Event notifications</h2>{}{}</section>",
+                Table.of("Event notifications", List.of("Destination", "Event types", "Filters", "-Remove"), rows, "No event notifications."),
                 mayChange ? form(bucket) : Html.NONE);
     }
 
     private static String filter(QueueConfiguration rule) {
         List<FilterRule> rules = rule.filter() == null || rule.filter().key() == null ? List.of() : rule.filter().key().filterRules();
-        return rules.isEmpty() ? "all" : rules.stream().map(each -> each.nameAsString() + " " + each.value())
+        return rules.isEmpty() ? "None" : rules.stream().map(each -> each.nameAsString() + " " + each.value())
                 .collect(Collectors.joining(", "));
     }
 
     private Html form(String bucket) throws IOException {
         List<DeliveryStatus> targets = DeliveryStatus.all(files, MOST_TARGETS).stream().filter(each -> !each.kind().isEmpty()).toList();
         if (targets.isEmpty()) {
-            return Html.of("<p class=\"quiet\">Say first where events may go, in <code>weed shell</code>:"
-                    + " <code>s3.events -name=hook -endpoint=https://example.com/hook</code></p>");
+            return Html.of("<p class=\"quiet\">Configure a destination first in <code>weed shell</code>: <code>s3.events" + " -name=hook -endpoint=https://example.com/hook</code></p>");
         }
         return Html.of("""
                 <form method="post" action="bucket-events" class="line"><input type="hidden" name="bucket" value="{}">
-                <label>Tell <select name="target">{}</select></label>
-                <label>when objects are <select name="events"><option value="all">created or removed<option value="created">created<option
-                value="removed">removed</select></label>
-                <label>if names begin with <input name="prefix" spellcheck="false"></label><button>Add</button></form>
+                <label>Destination <select name="target">{}</select></label>
+                <label>Event types <select name="events"><option value="all">Object created or removed<option
+                value="created">Object created<option
+                value="removed">Object removed</select></label>
+                <label>Prefix <input name="prefix" spellcheck="false"></label><button>Add notification</button></form>
                 """, bucket, Html.join(targets.stream().map(each -> Html.of("<option value=\"{}\">{}", arn(each), each.target()))));
     }
 
@@ -86,20 +86,19 @@ final class NotificationRules {
             String target = visit.required("target");
             String prefix = visit.field("prefix");
             List<String> events = EVENTS.getOrDefault(visit.field("events"), EVENTS.get("all"));
-            visit.changes("events of bucket " + bucket + " are sent to " + target + ": " + String.join(", ", events)
-                    + (prefix.isEmpty() ? "" : ", if names begin with " + prefix));
+            visit.changes("event notification added to bucket " + bucket + ": destination " + target + ", events " + String.join(", ", events) + (prefix.isEmpty() ? "" : ", prefix " + prefix));
             QueueConfiguration.Builder rule = QueueConfiguration.builder().queueArn(target).eventsWithStrings(events);
             if (!prefix.isEmpty()) rule.filter(all -> all.key(key -> key.filterRules(
                     FilterRule.builder().name("prefix").value(prefix).build())));
             rules.add(rule.build());
         } else {
-            visit.changes("rule " + removed + " for events of bucket " + bucket + " removed");
+            visit.changes("event notification " + removed + " removed from bucket " + bucket);
             rules.removeIf(rule -> removed.equals(rule.id()));
         }
         storage.ask(s3 -> s3.putBucketNotificationConfiguration(of -> of.bucket(bucket)
                 .overrideConfiguration(UserStorage.as(visit.session())).notificationConfiguration(all -> all.queueConfigurations(rules)
                         .topicConfigurations(known.topicConfigurations())
                         .lambdaFunctionConfigurations(known.lambdaFunctionConfigurations()))));
-        return visit.done(removed.isEmpty() ? "The rule is there." : "The rule is gone.", PageLinks.to("bucket", "name", bucket));
+        return visit.done(removed.isEmpty() ? "Event notification added." : "Event notification removed.", PageLinks.to("bucket", "name", bucket));
     }
 }

@@ -25,10 +25,10 @@ final class ObjectCopies {
         return Html.of("""
                 <section><h2>Copy or move</h2><form method="post" action="object-copy" class="line">
                 <input type="hidden" name="bucket" value="{}"><input type="hidden" name="key" value="{}">
-                <input name="to" required placeholder="bucket/folder/ or bucket/folder/name" aria-label="Where to" spellcheck="false">
-                <button name="do" value="copy">Copy there</button>{}</form></section>
+                <input name="to" required placeholder="bucket/folder/ or bucket/folder/name" aria-label="Destination" spellcheck="false">
+                <button name="do" value="copy">Copy</button>{}</form></section>
                 """, bucket, PageLinks.field(key), rights.may(visit, "s3:DeleteObject", bucket, key)
-                        ? Html.of("<button name=\"do\" value=\"move\">Move there</button>") : Html.NONE);
+                        ? Html.of("<button name=\"do\" value=\"move\">Move</button>") : Html.NONE);
     }
 
     /** @param reason to be told if the conditions of the request do not hold */
@@ -45,24 +45,24 @@ final class ObjectCopies {
         String key = PageLinks.key(visit.required("key"));
         String to = visit.required("to");
         int slash = to.indexOf('/');
-        if (slash < 1) throw new HttpException(400, "a place is a bucket, a slash and a name, as in " + bucket + "/folder/; got " + to);
+        if (slash < 1) throw new HttpException(400, "the destination must have the form bucket/key, e.g. " + bucket + "/folder/; got " + to);
         String toBucket = to.substring(0, slash);
         String toKey = to.substring(slash + 1) + (to.endsWith("/") ? ObjectList.name(key) : "");
-        if (toBucket.equals(bucket) && toKey.equals(key)) throw new HttpException(400, "the object is there already");
+        if (toBucket.equals(bucket) && toKey.equals(key)) throw new HttpException(400, "the source and destination are the same");
         boolean isMove = visit.field("do").equals("move");
-        visit.changes("object " + key + " of bucket " + bucket + (isMove ? " moved" : " copied") + " to " + toBucket + "/" + toKey);
+        visit.changes("object " + key + " in bucket " + bucket + (isMove ? " moved" : " copied") + " to " + toBucket + "/" + toKey);
         String content = storage.ask(s3 -> s3.headObject(wanted -> wanted.bucket(bucket).key(key)
                 .overrideConfiguration(UserStorage.as(visit.session())))).eTag();
-        unlessChanged("there is an object " + toBucket + "/" + toKey + " already; nothing was replaced", () ->
+        unlessChanged("object " + toBucket + "/" + toKey + " already exists; it was not overwritten", () ->
                 storage.ask(s3 -> s3.copyObject(wanted -> wanted.sourceBucket(bucket).sourceKey(key).copySourceIfMatch(content)
                         .destinationBucket(toBucket).destinationKey(toKey).ifNoneMatch("*")
                         .overrideConfiguration(UserStorage.as(visit.session())))));
         if (isMove) {
-            unlessChanged("somebody has stored " + key + " anew meanwhile, so it stays; the copy has what it was", () ->
+            unlessChanged(key + " was overwritten during the move, so it was not deleted; the copy has the previous content", () ->
                     storage.ask(s3 -> s3.deleteObject(wanted -> wanted.bucket(bucket).key(key).ifMatch(content)
                             .overrideConfiguration(UserStorage.as(visit.session())))));
         }
-        return visit.done(isMove ? "The object is here now." : "This is the copy.",
+        return visit.done(isMove ? "Object moved." : "Object copied.",
                 PageLinks.to("object", "bucket", toBucket, "key", toKey));
     }
 }

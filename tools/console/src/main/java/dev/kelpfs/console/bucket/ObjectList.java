@@ -57,10 +57,11 @@ public final class ObjectList {
         String title = prefix.isEmpty() ? bucket : name(prefix);
         return visit.show(title, Visit.command("fs.ls -l ", "/buckets/" + bucket + "/" + prefix), Html.of("""
                 {}
-                <p><a href="{}">Settings of this bucket</a></p>
+                <p><a href="{}">Bucket settings</a></p>
                 <form method="get" action="objects" class="line"><input type="hidden" name="bucket" value="{}">
-                <input type="search" name="prefix" value="{}" aria-label="Names that begin with" placeholder="Names that begin with">
-                <button>Show</button></form>
+                <input type="search" name="prefix" value="{}" aria-label="Find objects by prefix"
+                placeholder="Find objects by prefix">
+                <button>Search</button></form>
                 {}{}{}
                 """,
                 path(bucket, prefix), PageLinks.to("bucket", "name", bucket), bucket, prefix,
@@ -74,25 +75,25 @@ public final class ObjectList {
     private static Html uploads(String bucket, String prefix) {
         return Html.of("""
                 <section class="drop" data-upload="{}" data-prefix="{}" hidden>
-                <p><strong>Drop files or folders here</strong>, or
-                <label class="button">choose files<input type="file" multiple class="unseen"></label>
-                <label class="button">choose a folder<input type="file" webkitdirectory class="unseen"></label></p>
+                <p><strong>Drag and drop files or folders here</strong>, or
+                <label class="button">Upload files<input type="file" multiple class="unseen"></label>
+                <label class="button">Upload folder<input type="file" webkitdirectory class="unseen"></label></p>
                 <ul class="uploads" aria-live="polite"></ul></section>
                 """, bucket, prefix);
     }
 
     private static Html table(String bucket, String prefix, List<Html> rows, boolean mayDelete) {
-        if (rows.isEmpty()) return Html.of("<p class=\"empty\">Nothing here yet.</p>");
+        if (rows.isEmpty()) return Html.of("<p class=\"empty\">No objects.</p>");
         return Html.of("""
                 <form method="post" action="objects-delete"><input type="hidden" name="bucket" value="{}"><input type="hidden"
                 name="prefix" value="{}">
                 <div class="wide"><table class="files">
                 <thead><tr><th><span class="unseen">Select</span><th scope="col">Name<th scope="col" class="number">Size<th
-                scope="col">Changed</thead>
+                scope="col">Last modified</thead>
                 <tbody>{}</tbody></table></div>
                 {}</form>
                 """, bucket, PageLinks.field(prefix), Html.join(rows), Html.of("""
-                <p><button class="danger" data-confirm="Delete what is selected, folders with all that is in them?">Delete
+                <p><button class="danger" data-confirm="Delete the selected items, including all folder contents?">Delete
                 selected</button></p>""").when(mayDelete));
     }
 
@@ -112,7 +113,7 @@ public final class ObjectList {
             links.append(Html.of("<li><a href=\"{}\">{}</a>", PageLinks.to("objects", "bucket", bucket, "prefix", folder), name(folder)));
         }
         return Html.of("""
-                <nav class="path" aria-label="Folders"><ol><li><a href="buckets">Buckets</a><li><a href="{}">{}</a>{}</ol></nav>""",
+                <nav class="path" aria-label="Breadcrumb"><ol><li><a href="buckets">Buckets</a><li><a href="{}">{}</a>{}</ol></nav>""",
                 PageLinks.to("objects", "bucket", bucket), bucket, new Html(links.toString()));
     }
 
@@ -127,12 +128,10 @@ public final class ObjectList {
         List<String> keys = visit.fields("key").stream().map(PageLinks::key).toList();
         List<String> folders = visit.fields("folder").stream().map(PageLinks::key).toList();
         // Without the slash, "a" would also delete "ab", and nothing would delete all.
-        for (String folder : folders) if (!folder.endsWith("/")) throw new HttpException(400, "a folder ends with a slash, got \"" + folder
-                + "\"");
+        for (String folder : folders) if (!folder.endsWith("/")) throw new HttpException(400, "folder must end with a slash, got \"" + folder + "\"");
         String back = PageLinks.to("objects", "bucket", bucket, "prefix", PageLinks.key(visit.field("prefix")));
-        if (keys.isEmpty() && folders.isEmpty()) return visit.done("Nothing was selected.", back);
-        visit.changes(Amounts.count(keys.size(), "object") + " and " + Amounts.count(folders.size(), "folder") + " of bucket " + bucket
-                + " deleted: " + String.join(", ", keys.isEmpty() ? folders : keys));
+        if (keys.isEmpty() && folders.isEmpty()) return visit.done("No items selected.", back);
+        visit.changes(Amounts.count(keys.size(), "object") + " and " + Amounts.count(folders.size(), "folder") + " deleted from bucket " + bucket + ": " + String.join(", ", keys.isEmpty() ? folders : keys));
         Emptying emptying = new Emptying(storage, visit.session());
         if (!keys.isEmpty()) emptying.delete(bucket, keys.stream().map(key -> ObjectIdentifier.builder().key(key).build()).toList());
         for (String folder : folders) emptying.deleteBelow(bucket, folder);

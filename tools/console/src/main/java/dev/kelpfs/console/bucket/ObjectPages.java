@@ -49,7 +49,7 @@ public final class ObjectPages {
         String download = PageLinks.to("download", "bucket", bucket, "key", key, "version", version);
         return visit.show(ObjectList.name(key), Visit.command("fs.meta.cat ", "/buckets/" + bucket + "/" + key), Html.of("""
                 {}
-                <dl class="facts"><dt>Size<dd>{}<dt>Changed<dd>{}<dt>Type<dd>{}<dt>ETag<dd><code>{}</code>{}</dl>
+                <dl class="facts"><dt>Size<dd>{}<dt>Last modified<dd>{}<dt>Content type<dd>{}<dt>ETag<dd><code>{}</code>{}</dl>
                 <p><a class="button" href="{}" download>Download</a></p>
                 {}
                 {}
@@ -80,8 +80,8 @@ public final class ObjectPages {
             }));
         } catch (HttpException refused) {
             // An answer without a body has no reason in it.
-            if (refused.status() == 404) throw new HttpException(404, "there is no object " + key + " in bucket " + bucket);
-            if (refused.status() == 403) throw new HttpException(403, "you may not read " + key + " in bucket " + bucket);
+            if (refused.status() == 404) throw new HttpException(404, "object " + key + " not found in bucket " + bucket);
+            if (refused.status() == 403) throw new HttpException(403, "access denied: cannot read " + key + " in bucket " + bucket);
             throw refused;
         }
     }
@@ -98,23 +98,24 @@ public final class ObjectPages {
         boolean isShorter = longest.filter(most -> most.compareTo(validity) < 0).isPresent();
         Duration works = isShorter ? longest.get() : validity;
         Html link = hours.isEmpty() ? Html.NONE : Html.of("""
-                <p class="line"><input readonly value="{}" aria-label="The link" data-copy><button
+                <p class="line"><input readonly value="{}" aria-label="Presigned URL" data-copy><button
                 type="button" data-copies hidden>Copy</button></p>
-                <p class="quiet">Whoever has it can read the object, without a key, for {}{}. They must be able to reach {}.</p>
+                <p class="quiet">Anyone with this URL can download the object without credentials for {}{}.
+                They need network access to {}.</p>
                 """, UserStorage.signed(visit.session(), host, signer -> signer.presignGetObject(link_ -> link_
                         .signatureDuration(works).getObjectRequest(wanted -> {
                             wanted.bucket(bucket).key(key);
                             if (!version.isEmpty()) wanted.versionId(version);
                         })).url()), Amounts.span(works),
-                isShorter ? ": no longer than your rights by " + visit.session().stored().way() : "", host.getAuthority());
+                isShorter ? " (limited by your " + visit.session().stored().way() + " session)" : "", host.getAuthority());
         return Html.of("""
-                <section id="share"><h2>A link for others</h2>
+                <section id="share"><h2>Share with a presigned URL</h2>
                 <form method="get" action="object#share" class="line">
                 <input type="hidden" name="bucket" value="{}"><input type="hidden" name="key" value="{}"><input type="hidden"
                 name="version" value="{}">
-                <label>Works for <select name="hours">{}</select></label>
-                <label>by <input name="host" value="{}" spellcheck="false"></label>
-                <button class="main">Make a link</button></form>
+                <label>Expires in <select name="hours">{}</select></label>
+                <label>Endpoint <input name="host" value="{}" spellcheck="false"></label>
+                <button class="main">Create presigned URL</button></form>
                 {}</section>
                 """, bucket, key, version, hours(hours), host, link);
     }
@@ -122,13 +123,13 @@ public final class ObjectPages {
     private static Html hours(String chosen) {
         return Html.join(List.of("1", "24", "168").stream().map(hours -> Html.of("<option value=\"{}\"{}>{}", hours,
                 hours.equals(chosen.isEmpty() ? "24" : chosen) ? new Html(" selected") : Html.NONE,
-                hours.equals("1") ? "an hour" : hours.equals("24") ? "a day" : "a week")));
+                hours.equals("1") ? "1 hour" : hours.equals("24") ? "1 day" : "7 days")));
     }
 
     private static Duration validity(String hours) {
         Duration wanted = hours.matches("[0-9]{1,3}") ? Duration.ofHours(Long.parseLong(hours)) : Duration.ZERO;
         if (wanted.isPositive() && wanted.compareTo(LONGEST) <= 0) return wanted;
-        throw new HttpException(400, "a link works for 1 to 168 hours, got " + hours);
+        throw new HttpException(400, "expiration must be between 1 and 168 hours, got " + hours);
     }
 
     /** Where others reach the gateway: as the user says, as it is configured, or at the host that the browser used. */
@@ -138,7 +139,7 @@ public final class ObjectPages {
             if (given.matches("https?://([A-Za-z0-9.-]+|\\[[0-9a-fA-F:]+])(:[0-9]{1,5})?/?")) {
                 return URI.create(given.replaceFirst("/$", ""));
             }
-            throw new HttpException(400, "the address must be like http://files.example.org:8333, got " + given);
+            throw new HttpException(400, "the endpoint must be a URL such as http://files.example.org:8333, got " + given);
         }
         if (publicGateway.isPresent()) return publicGateway.get();
         URI gateway = storage.gateway();
@@ -150,7 +151,7 @@ public final class ObjectPages {
 
     private Html content(Visit visit, HeadObjectResponse object, String download) {
         String type = type(object);
-        if (PICTURES.contains(type)) return Html.of("<p><img class=\"content\" src=\"{}&amp;inline=on\" alt=\"The picture\"></p>",
+        if (PICTURES.contains(type)) return Html.of("<p><img class=\"content\" src=\"{}&amp;inline=on\" alt=\"Image preview\"></p>",
                 download);
         if ((!type.startsWith("text/") && !type.equals("application/json")) || object.contentLength() == 0) return Html.NONE;
         byte[] start = storage.ask(s3 -> s3.getObjectAsBytes(wanted -> {
@@ -158,9 +159,9 @@ public final class ObjectPages {
                     .overrideConfiguration(UserStorage.as(visit.session()));
             if (!visit.parameter("version").isEmpty()) wanted.versionId(visit.parameter("version"));
         })).asByteArray();
-        return Html.of("<pre class=\"content\" tabindex=\"0\" aria-label=\"The text\">{}</pre>{}", new String(start,
+        return Html.of("<pre class=\"content\" tabindex=\"0\" aria-label=\"Text preview\">{}</pre>{}", new String(start,
                 java.nio.charset.StandardCharsets.UTF_8),
-                Html.of("<p class=\"quiet\">The first {}.</p>", Amounts.bytes(MOST_SHOWN)).when(object.contentLength() > MOST_SHOWN));
+                Html.of("<p class=\"quiet\">Showing the first {}.</p>", Amounts.bytes(MOST_SHOWN)).when(object.contentLength() > MOST_SHOWN));
     }
 
     private Response download(Visit visit) {

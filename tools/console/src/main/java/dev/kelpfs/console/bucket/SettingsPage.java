@@ -63,15 +63,15 @@ public final class SettingsPage {
         LoginSession session = visit.session();
         boolean mayVersion = rights.may(visit, "s3:PutBucketVersioning", bucket, "");
         String policy = BucketPolicy.of(storage, session, bucket);
-        return visit.show("Settings of " + bucket, Visit.command("s3.bucket.quota -name=", bucket), Html.of("""
+        return visit.show("Bucket settings: " + bucket, Visit.command("s3.bucket.quota -name=", bucket), Html.of("""
                 {}
-                <section><h2>Who may read it</h2><p>{}</p></section>
+                <section><h2>Public access</h2><p>{}</p></section>
                 <section><h2>Owner</h2>{}</section>
                 <section><h2>Quota</h2>{}</section>
-                <section><h2>Versions</h2>{}</section>
-                <section><h2>Protection</h2>{}</section>
+                <section><h2>Versioning</h2>{}</section>
+                <section><h2>Data protection</h2>{}</section>
                 {}{}{}
-                <section><h2>Policy</h2>{}</section>
+                <section><h2>Bucket policy</h2>{}</section>
                 """, ObjectList.path(bucket, ""), readers(session, bucket), ownerForm(session, bucket),
                 quotaForm(session, bucket),
                 versionsForm(session, bucket, mayVersion), protection(session, bucket),
@@ -79,8 +79,8 @@ public final class SettingsPage {
                 part(() -> cors.of(visit, bucket, rights.may(visit, "s3:PutBucketCORS", bucket, ""))),
                 part(() -> notifications.of(visit, bucket, rights.may(visit, "s3:PutBucketNotification", bucket, ""))),
                 rights.may(visit, "s3:PutBucketPolicy", bucket, "") ? policyForm(bucket, policy) : policy.isEmpty()
-                        ? Html.of("<p class=\"quiet\">None that you may see.</p>")
-                        : Html.of("<pre tabindex=\"0\" aria-label=\"Policy\">{}</pre>", policy)));
+                        ? Html.of("<p class=\"quiet\">No bucket policy, or you do not have permission to view it.</p>")
+                        : Html.of("<pre tabindex=\"0\" aria-label=\"Bucket policy\">{}</pre>", policy)));
     }
 
     /** A section that some users may not see. */
@@ -101,8 +101,8 @@ public final class SettingsPage {
     private static Html policyForm(String bucket, String policy) {
         return Html.of("""
                 <form method="post" action="bucket-policy" class="stack"><input type="hidden" name="bucket" value="{}">
-                <textarea name="policy" rows="10" spellcheck="false" aria-label="Policy as JSON" placeholder="No policy">{}</textarea>
-                <p><button class="main">Check and store</button></p></form>""", bucket, policy);
+                <textarea name="policy" rows="10" spellcheck="false" aria-label="Policy JSON" placeholder="No policy">{}</textarea>
+                <p><button class="main">Save policy</button></p></form>""", bucket, policy);
     }
 
     private Html protection(LoginSession session, String bucket) {
@@ -111,15 +111,15 @@ public final class SettingsPage {
                 .applyServerSideEncryptionByDefault().sseAlgorithmAsString());
         Optional<ObjectLockConfiguration> lock = ifThere(() -> storage.ask(s3 -> s3.getObjectLockConfiguration(of -> of.bucket(bucket)
                 .overrideConfiguration(UserStorage.as(session)))).objectLockConfiguration());
-        return Html.of("<dl class=\"facts\"><dt>Encryption<dd>{}<dt>Locks<dd>{}</dl>", encryption.orElse("only what clients ask for"),
-                lock.map(SettingsPage::lock).orElse("none: objects can be deleted at any time"));
+        return Html.of("<dl class=\"facts\"><dt>Default encryption<dd>{}<dt>Object Lock<dd>{}</dl>", encryption.orElse("Disabled (clients can request encryption per object)"),
+                lock.map(SettingsPage::lock).orElse("Disabled"));
     }
 
     private static String lock(ObjectLockConfiguration lock) {
         DefaultRetention retention = lock.rule() == null ? null : lock.rule().defaultRetention();
-        if (retention == null) return "objects can have locks";
-        return "new objects cannot be deleted for " + (retention.days() == null ? Amounts.count(retention.years(), "year")
-                : Amounts.count(retention.days(), "day")) + ", mode " + retention.modeAsString();
+        if (retention == null) return "Enabled, no default retention";
+        return "Enabled, default retention " + (retention.days() == null ? Amounts.count(retention.years(), "year")
+                : Amounts.count(retention.days(), "day")) + ", " + retention.modeAsString() + " mode";
     }
 
     /** Empty if it is refused, or there is no such setting. */
@@ -139,43 +139,43 @@ public final class SettingsPage {
                 .overrideConfiguration(UserStorage.as(session)))))
                 .map(found -> found.grants().stream().map(Grant::grantee).anyMatch(grantee -> ALL_USERS.equals(grantee.uri())))
                         .orElse(false);
-        if (!byPolicy && !byList) return Html.of("{} Only users whose policies allow it.", Table.state("good", "Not public."));
-        return Html.of("{} Everybody may, without a key: {}.", Table.state("fair", "Public."), byPolicy ? "its policy says so"
-                : "its access list says so");
+        if (!byPolicy && !byList) return Html.of("{} Only users with a policy that allows it have access.", Table.state("good", "Not public."));
+        return Html.of("{} Anyone can read this bucket without credentials: {}.", Table.state("fair", "Public."), byPolicy ? "granted by the bucket policy"
+                : "granted by the bucket ACL");
     }
 
     private Html ownerForm(LoginSession session, String bucket) throws IOException {
         String owner = rights.owner(bucket);
-        if (!session.may(Right.CONFIGURE)) return Html.of("<p>{}</p>", owner.isEmpty() ? "Nobody" : owner);
+        if (!session.may(Right.CONFIGURE)) return Html.of("<p>{}</p>", owner.isEmpty() ? "No owner" : owner);
         return Html.of("""
                 <form method="post" action="bucket-owner" class="line"><input type="hidden" name="bucket" value="{}">
-                <input name="owner" value="{}" required pattern="[A-Za-z0-9_+=,.@\\-]+" placeholder="Nobody" aria-label="Owner"
-                spellcheck="false"><button>Set</button></form>""", bucket, owner);
+                <input name="owner" value="{}" required pattern="[A-Za-z0-9_+=,.@\\-]+" placeholder="No owner" aria-label="Owner"
+                spellcheck="false"><button>Save</button></form>""", bucket, owner);
     }
 
     private Html quotaForm(LoginSession session, String bucket) throws IOException {
         OptionalLong quota = figures.quota(bucket);
         OptionalLong used = figures.bytes(bucket);
-        Html now = Html.of("<p>{}{}</p>", quota.isPresent() ? Html.of("{} at most", Amounts.size(quota.getAsLong())) : "No limit",
-                used.isPresent() ? Html.of(", {} are used.", Amounts.size(used.getAsLong())) : ".");
+        Html now = Html.of("<p>{}{}</p>", quota.isPresent() ? Html.of("Limit: {}", Amounts.size(quota.getAsLong())) : "No limit",
+                used.isPresent() ? Html.of(" ({} used).", Amounts.size(used.getAsLong())) : ".");
         if (!session.may(Right.CONFIGURE)) return now;
         return now.plus(Html.of("""
                 <form method="post" action="bucket-quota" class="line"><input type="hidden" name="bucket" value="{}">
-                <label>At most <input name="size" type="number" min="0" value="{}" required> MiB</label><button>Set</button>
-                <span class="quiet">0 for no limit</span></form>""", bucket, quota.orElse(0) / MIB));
+                <label>Limit <input name="size" type="number" min="0" value="{}" required> MiB</label><button>Save</button>
+                <span class="quiet">0 means unlimited</span></form>""", bucket, quota.orElse(0) / MIB));
     }
 
     private Html versionsForm(LoginSession session, String bucket, boolean mayChange) {
         boolean isOn = ifThere(() -> storage.ask(s3 -> s3.getBucketVersioning(
                 of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(session)))).status())
                 .filter(BucketVersioningStatus.ENABLED::equals).isPresent();
-        String meaning = isOn ? "What is overwritten or deleted can be had back." : "What is overwritten or deleted is gone.";
+        String meaning = isOn ? "Enabled. Overwritten and deleted objects can be restored." : "Not enabled. Overwritten and deleted objects cannot be restored.";
         if (!mayChange) return Html.of("<p>{}</p>", meaning);
         return Html.of("""
                 <form method="post" action="bucket-versions" class="line"><input type="hidden" name="bucket" value="{}"><span>{}</span>
                 <button name="to" value="{}">{}</button></form>
                 """, bucket, meaning,
-                isOn ? "Suspended" : "Enabled", isOn ? "Keep no new versions" : "Keep versions");
+                isOn ? "Suspended" : "Enabled", isOn ? "Suspend versioning" : "Enable versioning");
     }
 
     private static String link(String bucket) {
@@ -185,10 +185,10 @@ public final class SettingsPage {
     private Response versions(Visit visit) throws IOException {
         String bucket = visit.required("bucket");
         BucketVersioningStatus to = BucketVersioningStatus.fromValue(visit.required("to"));
-        visit.changes("versions of bucket " + bucket + ": " + to);
+        visit.changes("versioning of bucket " + bucket + " set to " + to);
         storage.ask(s3 -> s3.putBucketVersioning(of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(visit.session()))
                 .versioningConfiguration(versions -> versions.status(to))));
-        return visit.done(to == BucketVersioningStatus.ENABLED ? "Versions are kept from now on." : "No new versions are kept.",
+        return visit.done(to == BucketVersioningStatus.ENABLED ? "Versioning enabled." : "Versioning suspended.",
                 link(bucket));
     }
 
@@ -196,31 +196,31 @@ public final class SettingsPage {
         String bucket = visit.required("bucket");
         String size = visit.required("size");
         if (!size.matches("[0-9]{1,12}") || !bucket.matches("[a-zA-Z0-9._-]+")) {
-            throw new HttpException(400, "a quota is a number of MiB, got " + size);
+            throw new HttpException(400, "the quota must be a whole number of MiB, got " + size);
         }
         OptionalLong before = figures.quota(bucket);
-        visit.changes("quota of bucket " + bucket + ": " + size + " MiB, before " + before.orElse(0) / MIB);
+        visit.changes("quota of bucket " + bucket + " set to " + size + " MiB (was " + before.orElse(0) / MIB + ")");
         commands.run(visit.session(), "s3.bucket.quota -name=" + bucket
                 + (Long.parseLong(size) == 0 ? " -op=remove" : " -op=set -sizeMB=" + Long.parseLong(size)));
-        return visit.done(size.equals("0") ? "There is no limit any more." : "The quota is " + size + " MiB.", link(bucket));
+        return visit.done(size.equals("0") ? "Quota removed." : "Quota set to " + size + " MiB.", link(bucket));
     }
 
     private Response owner(Visit visit) throws IOException {
         String bucket = visit.required("bucket");
         String owner = visit.required("owner");
         if (!owner.matches("[A-Za-z0-9_+=,.@-]+") || !bucket.matches("[a-zA-Z0-9._-]+")) {
-            throw new HttpException(400, "an owner is the name of a user, got " + owner);
+            throw new HttpException(400, "the owner must be a valid user name, got " + owner);
         }
-        visit.changes("owner of bucket " + bucket + ": " + owner + ", before " + rights.owner(bucket));
+        visit.changes("owner of bucket " + bucket + " set to " + owner + "; previous owner: " + rights.owner(bucket));
         commands.run(visit.session(), "s3.bucket.owner -name=" + bucket + " -owner=" + owner);
-        return visit.done("The bucket belongs to " + owner + ".", link(bucket));
+        return visit.done("Bucket owner set to " + owner + ".", link(bucket));
     }
 
     private Response policy(Visit visit) throws IOException {
         String bucket = visit.required("bucket");
         String policy = visit.field("policy").strip();
         String before = BucketPolicy.of(storage, visit.session(), bucket);
-        visit.changes("policy of bucket " + bucket + ": " + (policy.isEmpty() ? "none" : policy) + "; before: " + (before.isEmpty()
+        visit.changes("policy of bucket " + bucket + " set to " + (policy.isEmpty() ? "none" : policy) + "; previous policy: " + (before.isEmpty()
                 ? "none" : before));
         if (policy.isEmpty()) {
             storage.ask(s3 -> s3.deleteBucketPolicy(of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(visit.session()))));
@@ -228,6 +228,6 @@ public final class SettingsPage {
             storage.ask(s3 -> s3.putBucketPolicy(
                     of -> of.bucket(bucket).policy(policy).overrideConfiguration(UserStorage.as(visit.session()))));
         }
-        return visit.done(policy.isEmpty() ? "The bucket has no policy any more." : "The policy is stored.", link(bucket));
+        return visit.done(policy.isEmpty() ? "Bucket policy deleted." : "Bucket policy saved.", link(bucket));
     }
 }

@@ -44,8 +44,7 @@ public final class UserStorage implements AutoCloseable {
 
     /** Where the gateway is. @throws HttpException 503 if there is none */
     public URI gateway() {
-        return gateway.get().orElseThrow(() -> new HttpException(503, "buckets need an S3 gateway, and none is known; start one by weed s3,"
-                + " or the server with -s3"));
+        return gateway.get().orElseThrow(() -> new HttpException(503, "no S3 gateway is available; start one with weed s3, or start the server with -s3"));
     }
 
     /** Loads the client of S3 while the user looks at the first page: that takes a second. */
@@ -65,13 +64,13 @@ public final class UserStorage implements AutoCloseable {
             throw new HttpException(refused.statusCode() < 400 || refused.statusCode() > 599 ? SERVER_ERROR : refused.statusCode(),
                     reason(refused));
         } catch (SdkClientException unreachable) {
-            throw new HttpException(502, "the S3 gateway does not answer: " + unreachable.getMessage());
+            throw new HttpException(502, "the S3 gateway is unreachable: " + unreachable.getMessage());
         }
     }
 
     private static String reason(S3Exception refused) {
         String said = refused.awsErrorDetails() == null ? "" : refused.awsErrorDetails().errorMessage();
-        return said == null || said.isEmpty() ? "the S3 gateway refused this (" + refused.statusCode() + ")" : said;
+        return said == null || said.isEmpty() ? "the S3 gateway rejected the request (" + refused.statusCode() + ")" : said;
     }
 
     /** Puts the key of the user into a request. */

@@ -41,12 +41,12 @@ final class Versions {
         }
         for (DeleteMarkerEntry each : page.deleteMarkers()) {
             if (each.key().equals(key)) rows.add(new Row(each.lastModified(), Html.of(
-                    "<tr><th scope=\"row\">{}<td class=\"number\">deleted<td>", Amounts.time(each.lastModified()))));
+                    "<tr><th scope=\"row\">{}<td class=\"number\">Delete marker<td>", Amounts.time(each.lastModified()))));
         }
         if (rows.size() < 2) return Html.NONE;
         rows.sort(Comparator.comparing(Row::changed).reversed());
         return Html.of("<section><h2>Versions</h2>{}</section>",
-                Table.of("Versions", List.of("From", "#Size", "-Restore"), rows.stream().map(Row::html).toList(), ""));
+                Table.of("Versions", List.of("Last modified", "#Size", "-Restore"), rows.stream().map(Row::html).toList(), ""));
     }
 
     private static Html row(String bucket, ObjectVersion version) {
@@ -54,10 +54,10 @@ final class Versions {
         Html restore = Html.of("""
                 <form method="post" action="object-restore"><input type="hidden" name="bucket" value="{}"><input type="hidden"
                 name="key" value="{}">
-                <input type="hidden" name="version" value="{}"><button>Make it the latest</button></form>
+                <input type="hidden" name="version" value="{}"><button>Restore</button></form>
                 """, bucket, PageLinks.field(version.key()), version.versionId());
         return Html.of("<tr><th scope=\"row\"><a href=\"{}\">{}</a><td class=\"number\">{}<td>{}", link,
                 Amounts.time(version.lastModified()),
-                Amounts.size(version.size()), Boolean.TRUE.equals(version.isLatest()) ? Html.of("latest") : restore);
+                Amounts.size(version.size()), Boolean.TRUE.equals(version.isLatest()) ? Html.of("Current version") : restore);
     }
 }

@@ -19,25 +19,24 @@ public final class ClusterEvents {
         List<Event> events = new ArrayList<>();
         if (now.failure().isPresent()) {
             if (before.filter(view -> view.failure().isEmpty()).isPresent()) events.add(Event.of(now.time(),
-                    "the masters do not answer any more"));
+                    "the masters are unreachable"));
             return events;
         }
         if (before.filter(view -> !view.leader().equals(now.leader())).isPresent()) {
-            events.add(Event.of(now.time(), "master " + now.leader() + " leads now"));
+            events.add(Event.of(now.time(), "master " + now.leader() + " is now the leader"));
         }
         Set<String> downBefore = before.map(ClusterEvents::down).orElse(Set.of());
         for (DownServer server : now.health().down()) {
             // The time of the master, so that several consoles say the same, and one that was restarted says it again.
             if (!downBefore.contains(server.server())) {
-                events.add(Event.of(Instant.parse(server.since()), "volume server " + server.server() + " is down; it has "
-                        + server.volumes() + (server.volumes() == 1 ? " volume" : " volumes")));
+                events.add(Event.of(Instant.parse(server.since()), "volume server " + server.server() + " is down; it holds " + server.volumes() + (server.volumes() == 1 ? " volume" : " volumes")));
             }
         }
         Set<String> connected = now.topology().nodes().map(NodeView::id).collect(Collectors.toSet());
         downBefore.stream().filter(connected::contains).sorted()
-                .forEach(server -> events.add(Event.of(now.time(), "volume server " + server + " is back")));
+                .forEach(server -> events.add(Event.of(now.time(), "volume server " + server + " is back online")));
         int lackedBefore = before.map(view -> view.lackingCopies().size()).orElse(0);
-        if (lackedBefore > 0 && now.lackingCopies().isEmpty()) events.add(Event.of(now.time(), "all volumes have all their copies again"));
+        if (lackedBefore > 0 && now.lackingCopies().isEmpty()) events.add(Event.of(now.time(), "all volumes are fully replicated again"));
         return events;
     }
 

@@ -48,36 +48,32 @@ public record ClusterStatus(ClusterTopology topology, Health health, String lead
     public List<Problem> problems() {
         Map<String, Problem> found = new LinkedHashMap<>();
         Set<String> shown = new HashSet<>();
-        failure.ifPresent(reason -> add(found, "The masters do not answer: " + reason, true));
+        failure.ifPresent(reason -> add(found, "The masters are unreachable: " + reason, true));
         long single = topology.volumes().collect(Collectors.groupingBy(VolumeRow::id)).values().stream()
                 .filter(rows -> rows.size() == 1 && rows.getFirst().copies() > 1).count();
         boolean isPaused = health.instructions().getPausedEpochSeconds() != 0;
         if (single > 0) {
-            add(found, single + (single == 1 ? " volume has one copy left" : " volumes have one copy left")
-                    + ": if that disk fails, the files in it are lost"
-                    + (isPaused ? "" : ". Missing copies are made by themselves, as soon as there is room for them"), true);
+            add(found, single + (single == 1 ? " volume has only one replica left" : " volumes have only one replica left") + "; a disk failure would cause data loss" + (isPaused ? "" : ". Missing replicas are recreated automatically as soon as there is free capacity"), true);
         }
         if (isPaused) {
-            shown.add("repairs are paused since");
-            found.put("paused", new Problem(Html.of("Repairs are paused since {} by {}, so lost copies are not made again. Under Repairs"
-                    + " you can let them go on", Amounts.time(Instant.ofEpochSecond(health.instructions().getPausedEpochSeconds())),
+            shown.add("repairs have been paused since");
+            found.put("paused", new Problem(Html.of("Repairs were paused at {} by {}, so missing replicas are not being recreated. Resume them on" + " the Repairs page", Amounts.time(Instant.ofEpochSecond(health.instructions().getPausedEpochSeconds())),
                     health.instructions().getPausedBy()), !lackingCopies().isEmpty()));
         }
         for (DownServer server : health.down()) {
             shown.add(server.toString());
             String volumes = Amounts.count(server.volumes(), "volume");
             found.put(server.server(),
-                    new Problem(Html.of("Volume server {} is down since {}, with {}. Start it again, or look at its machine and"
-                    + " network", server.server(), Amounts.time(Instant.parse(server.since())), volumes), true));
+                    new Problem(Html.of("Volume server {} has been down since {} and holds {}. Restart it, or check its host" + " and network", server.server(), Amounts.time(Instant.parse(server.since())), volumes), true));
         }
         for (String problem : health.problems()) {
             if (shown.stream().noneMatch(problem::contains)) add(found, capital(problem), false);
         }
         long fewer = lackingCopies().values().stream().mapToLong(List::size).sum() - single;
-        if (fewer > 0) add(found, fewer + (fewer == 1 ? " volume lacks a copy" : " volumes lack copies")
-                + (isPaused ? "" : "; it is made by itself soon"),
+        if (fewer > 0) add(found, fewer + (fewer == 1 ? " volume is under-replicated" : " volumes are under-replicated")
+                + (isPaused ? "" : "; automatic repair will start shortly"),
                 false);
-        if (topology.usage().isEmpty()) add(found, "No volume server is connected, so nothing can be stored or read", true);
+        if (topology.usage().isEmpty()) add(found, "No volume servers are connected; reads and writes are unavailable", true);
         return found.values().stream().sorted((one, other) -> Boolean.compare(other.isSevere, one.isSevere)).toList();
     }
 

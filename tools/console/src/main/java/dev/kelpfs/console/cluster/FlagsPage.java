@@ -43,9 +43,9 @@ public final class FlagsPage {
     private Response show(Visit visit) {
         String name = visit.requiredParameter("server");
         ServerFlags server = ServerFlags.ask(channels, known(name));
-        String title = "Flags of " + name;
+        String title = "Configuration of " + name;
         if (!server.error().isEmpty()) {
-            return visit.show(title, "cluster.ps -flags", Html.of("<p class=\"empty\">They are not known: {}.</p>", server.error()));
+            return visit.show(title, "cluster.ps -flags", Html.of("<p class=\"empty\">Flags are unavailable: {}.</p>", server.error()));
         }
         List<Html> changed = server.flags().stream().filter(ProcessFlags.Value::isChanged).map(FlagsPage::row).toList();
         List<Html> others = server.flags().stream().filter(flag -> !flag.isChanged()).map(FlagsPage::row).toList();
@@ -53,19 +53,19 @@ public final class FlagsPage {
                 <p>{}</p>
                 {}
                 <details><summary>{}</summary>{}</details>
-                """, server.command().isEmpty() ? Html.of("Another program has started it.")
-                        : Html.of("Started by <code>weed {}</code>, version {}.", server.command(), server.version()),
-                Table.of("Flags that differ from their defaults", List.of("Flag", "Value", "From", "Default"), changed,
-                        "All flags have their defaults."),
-                "Those with their defaults: " + others.size(),
-                Table.of("Flags with their defaults", List.of("Flag", "Value", "From", "Default"), others, "There are none.")));
+                """, server.command().isEmpty() ? Html.of("Embedded in another application.")
+                        : Html.of("Started with <code>weed {}</code>, version {}.", server.command(), server.version()),
+                Table.of("Non-default flags", List.of("Flag", "Value", "Source", "Default"), changed,
+                        "All flags are at their default values."),
+                "Flags at default values (" + others.size() + ")",
+                Table.of("Flags at default values", List.of("Flag", "Value", "Source", "Default"), others, "None.")));
     }
 
     /** Only servers of the cluster are asked, not any address that a link names. */
     private ServerAddress known(String name) {
         try {
             return Members.allServers(masters, cluster.view().topology(), "").stream().filter(server -> server.http().equals(name))
-                    .findFirst().orElseThrow(() -> new HttpException(404, "no server " + name + " is connected"));
+                    .findFirst().orElseThrow(() -> new HttpException(404, "server " + name + " is not connected"));
         } catch (ServerCallException silent) {
             throw new HttpException(503, String.valueOf(silent.getMessage()));
         }

@@ -39,14 +39,15 @@ public final class OverviewPage {
         return visit.show("Overview", "cluster.check", Html.of("""
                 {}
                 {}
-                <section><div class="head"><h2>Requests</h2><nav aria-label="Time"><ul class="choice"><li><a href="./"{}>Hour</a><li>
-                <a href="?span=day"{}>Day</a></ul></nav></div>
+                <section><div class="head"><h2>Requests</h2><nav aria-label="Time range"><ul class="choice">
+                <li><a href="./"{}>1 hour</a><li>
+                <a href="?span=day"{}>24 hours</a></ul></nav></div>
                 <div class="charts">{}{}</div></section>
                 """, health(view), room(), current(span == Span.HOUR), current(span == Span.DAY),
-                Chart.of("Requests a second", span, rows, List.of(new Chart.Line(Figure.READS, "reads"),
+                Chart.of("Requests per second", span, rows, List.of(new Chart.Line(Figure.READS, "reads"),
                         new Chart.Line(Figure.WRITES, "writes"), new Chart.Line(Figure.ERRORS, "errors"))),
-                Chart.of("Time of a request in ms", span, rows, List.of(new Chart.Line(Figure.TYPICAL_MILLIS, "half of them"),
-                        new Chart.Line(Figure.SLOW_MILLIS, "99 of 100")))));
+                Chart.of("Latency (ms)", span, rows, List.of(new Chart.Line(Figure.TYPICAL_MILLIS, "p50"),
+                        new Chart.Line(Figure.SLOW_MILLIS, "p99")))));
     }
 
     private static Html current(boolean isCurrent) {
@@ -58,17 +59,16 @@ public final class OverviewPage {
         long servers = view.topology().nodes().count();
         if (problems.isEmpty()) {
             return Html.of("""
-                    <section class="health good"><h2>All is well</h2><p>{} connected, and every volume has all its copies.</p></section>""",
+                    <section class="health good"><h2>Healthy</h2><p>{} online, and all volumes are fully replicated.</p></section>""",
                     Amounts.count(servers, "volume server") + (servers == 1 ? " is" : " are"));
         }
         boolean isSevere = problems.getFirst().isSevere();
         return Html.of("""
                 <section class="health {}"><h2>{}</h2><ul>{}</ul>
-                <p><a class="button" href="servers">See the servers</a>{}</p></section>
-                """, isSevere ? "bad" : "fair", problems.size() == 1 ? "One thing needs a look" : problems.size() + " things need a look",
+                <p><a class="button" href="servers">View servers</a>{}</p></section>
+                """, isSevere ? "bad" : "fair", problems.size() == 1 ? "Degraded: 1 issue" : "Degraded: " + problems.size() + " issues",
                 Html.join(problems.stream().map(problem -> Html.of("<li>{}.", problem.text()))),
-                Html.of(" <a class=\"button\" href=\"volumes?state=FEW\">See the volumes</a> <a class=\"button\" href=\"repairs\">"
-                        + "See what is repaired</a>").when(!view.lackingCopies().isEmpty()
+                Html.of(" <a class=\"button\" href=\"volumes?state=FEW\">View volumes</a> <a class=\"button\"" + " href=\"repairs\">View repairs</a>").when(!view.lackingCopies().isEmpty()
                         || view.health().instructions().getPausedEpochSeconds() != 0));
     }
 
@@ -79,11 +79,11 @@ public final class OverviewPage {
         Optional<FillRate> growth = FillRate.of(history.rows(Span.QUARTER));
         long used = PERCENT * disks.used() / disks.all();
         return Html.of("""
-                <section class="room"><h2>Disks</h2>
-                <meter min="0" max="100" high="85" value="{}" aria-label="{} % used"></meter>
+                <section class="room"><h2>Capacity</h2>
+                <meter min="0" max="100" high="85" value="{}" aria-label="{}% used"></meter>
                 <p><strong>{} free</strong> of {}{}</p></section>
                 """, used, used, Amounts.size(disks.free()), Amounts.size(disks.all()),
-                growth.map(now -> Html.of(" · {} more each day · <strong>full in about {}</strong>", Amounts.bytes((long) now.bytesADay()),
+                growth.map(now -> Html.of(" · growing by {} per day · <strong>full in about {}</strong>", Amounts.bytes((long) now.bytesADay()),
                         Amounts.span(now.untilFull()))).orElse(Html.NONE));
     }
 }

@@ -49,7 +49,7 @@ final class ServerStates {
 
     private void ask(String node, ServerAddress server, Map<String, VolumeServerStatusResponse> answers) {
         try {
-            answers.put(node, volumeServers.ask("state of its disks", server, LONGEST,
+            answers.put(node, volumeServers.ask("disk status request", server, LONGEST,
                     stub -> stub.volumeServerStatus(VolumeServerStatusRequest.getDefaultInstance())));
         } catch (ServerCallException silent) {
             // It counts as soon as it answers.

@@ -26,7 +26,7 @@ import java.util.Optional;
 
 /** Volume servers by data center and rack. Those that are down stay, with what they held. */
 public final class ServersPage {
-    private static final Map<String, String> KINDS = Map.of("filer", "filer", "s3", "S3 gateway");
+    private static final Map<String, String> KINDS = Map.of("filer", "Filer", "s3", "S3 gateway");
 
     private final ClusterWatch cluster;
     private final MasterRpc masters;
@@ -52,10 +52,10 @@ public final class ServersPage {
         return visit.show("Servers", "cluster.ps", Html.of("""
                 {}
                 <section><h2>Other servers</h2>{}{}</section>
-                """, Table.of("Volume servers", List.of("Volume server", "State", "Place", "#Volumes", "#Stored", "Disk", "Version",
-                        "-Actions"), rows, "No volume server is connected."),
-                Table.of("Other servers", List.of("Server", "Kind", "Version", "Since"), others(view), "None is known."),
-                JobPages.button("transfer", "Let another master lead").when(visit.session().may(Right.CONFIGURE))));
+                """, Table.of("Volume servers", List.of("Volume server", "Status", "Data center / rack", "#Volumes", "#Used", "Disk", "Version",
+                        "-Actions"), rows, "No volume servers are connected."),
+                Table.of("Other servers", List.of("Server", "Role", "Version", "Online since"), others(view), "No other servers."),
+                JobPages.button("transfer", "Transfer leadership").when(visit.session().may(Right.CONFIGURE))));
     }
 
     private List<Html> others(ClusterStatus view) {
@@ -63,8 +63,8 @@ public final class ServersPage {
         try {
             for (ServerAddress master : Members.masters(masters)) {
                 boolean leads = master.http().equals(view.leader());
-                rows.add(Html.of("<tr><th scope=\"row\">{}<td>master{}<td>{}<td>", FlagsPage.link(master.http()),
-                        leads ? Html.of(", {}", Table.state("good", "leads")) : Html.NONE,
+                rows.add(Html.of("<tr><th scope=\"row\">{}<td>Master{}<td>{}<td>", FlagsPage.link(master.http()),
+                        leads ? Html.of(", {}", Table.state("good", "Leader")) : Html.NONE,
                         version(view.health().versions().getOrDefault(master.http(), ""))));
             }
             for (String kind : List.of("filer", "s3")) {
@@ -83,11 +83,11 @@ public final class ServersPage {
 
     private Html down(LoginSession session, DownServer server) {
         return Html.of("""
-                <tr class="down"><th scope="row">{}<td><span class="state bad">down</span> since {}<td>{} / {}<td
+                <tr class="down"><th scope="row">{}<td><span class="state bad">Down</span> since {}<td>{} / {}<td
                 class="number">{}<td class="number">{}<td><td><td>{}
                 """, server.server(), Amounts.time(Instant.parse(server.since())), server.dataCenter(), server.rack(), server.volumes(),
                 cluster.lastStored(server.server()).isPresent() ? Amounts.size(cluster.lastStored(server.server()).getAsLong()) : "–",
-                menu("It will not come back", JobPages.button("forget", "Forget it", "server", server.server()))
+                menu("Decommission", JobPages.button("forget", "Remove from cluster", "server", server.server()))
                         .when(session.may(Right.CONFIGURE)));
     }
 
@@ -98,14 +98,14 @@ public final class ServersPage {
         return Html.of("""
                 <tr><th scope="row">{}<td>{}<td>{}<td class="number">{}<td class="number">{}<td>{}<td>{}<td>{}""",
                 node.server().map(server -> FlagsPage.link(server.http())).orElse(Html.of("{}", node.id())),
-                state.filter(said -> said.getState().getMaintenance()).isPresent() ? Table.state("fair", "takes no changes")
-                        : Table.state("good", "connected"), place, volumes, Amounts.size(node.sums().size()),
+                state.filter(said -> said.getState().getMaintenance()).isPresent() ? Table.state("fair", "Maintenance")
+                        : Table.state("good", "Online"), place, volumes, Amounts.size(node.sums().size()),
                 servers.space(node.id()).map(ServersPage::disk).orElse(Html.of("–")),
                 state.map(said -> version(said.getVersion())).orElse("–"),
                 menu("Maintenance", Html.of("{}{}{}",
-                        JobPages.button("maintenance-on", "Refuse changes", "server", node.id()),
-                        JobPages.button("maintenance-off", "Accept changes again", "server", node.id()),
-                        JobPages.button("evacuate", "Move all volumes away", "server", node.id()))).when(session.may(Right.CONFIGURE)));
+                        JobPages.button("maintenance-on", "Enter maintenance mode", "server", node.id()),
+                        JobPages.button("maintenance-off", "Exit maintenance mode", "server", node.id()),
+                        JobPages.button("evacuate", "Evacuate volumes", "server", node.id()))).when(session.may(Right.CONFIGURE)));
     }
 
     /** Servers of Kelp also name the version of SeaweedFS that they are compatible with. */

@@ -34,11 +34,11 @@ public final class VolumesPage {
 
     /** A choice of volumes. */
     private enum State {
-        ALL("all", copies -> true),
-        FEW("with too few copies", copies -> copies.size() < copies.getFirst().row.copies()),
-        READ_ONLY("read-only", copies -> copies.stream().anyMatch(copy -> copy.row.readOnly())),
-        GARBAGE("with much garbage", copies -> garbage(copies) > MUCH_GARBAGE),
-        CODED("erasure-coded", copies -> false);
+        ALL("All", copies -> true),
+        FEW("Under-replicated", copies -> copies.size() < copies.getFirst().row.copies()),
+        READ_ONLY("Read-only", copies -> copies.stream().anyMatch(copy -> copy.row.readOnly())),
+        GARBAGE("High garbage ratio", copies -> garbage(copies) > MUCH_GARBAGE),
+        CODED("Erasure-coded", copies -> false);
 
         private final String text;
         @SuppressWarnings("ImmutableEnumChecker") // The predicates are stateless lambdas.
@@ -89,17 +89,17 @@ public final class VolumesPage {
                 <p class="quiet">{}</p>
                 {}{}{}
                 """, filter(state, bucket, server), Amounts.count(found.size(), "volume"), servers().when(mayRepair),
-                Table.of("Volumes", List.of("Volume", "Bucket", "#Size", "#Garbage", "Copies", "-Actions"),
-                        shown.stream().map(volume -> row(volume.getKey(), volume.getValue(), mayRepair)).toList(), "No such volume."),
+                Table.of("Volumes", List.of("Volume", "Bucket", "#Size", "#Garbage", "Replicas", "-Actions"),
+                        shown.stream().map(volume -> row(volume.getKey(), volume.getValue(), mayRepair)).toList(), "No matching volumes."),
                 shown.size() < ROWS ? Html.NONE : more(state, bucket, server, shown.getLast().getKey())));
     }
 
     private static Html filter(State state, String bucket, String server) {
         return Html.of("""
                 <form method="get" action="volumes" class="line">
-                <input type="search" name="bucket" value="{}" placeholder="Bucket" aria-label="Only of buckets with this name">
-                <input name="server" value="{}" placeholder="Server" aria-label="Only on servers with this name">
-                <select name="state" aria-label="Only in this state">{}</select><button>Show</button></form>
+                <input type="search" name="bucket" value="{}" placeholder="Bucket" aria-label="Filter by bucket">
+                <input name="server" value="{}" placeholder="Server" aria-label="Filter by server">
+                <select name="state" aria-label="Filter by status">{}</select><button>Filter</button></form>
                 """, bucket, server, Html.join(List.of(State.values()).stream()
                         .map(each -> Html.of("<option value=\"{}\"{}>{}", each.name(), each == state ? new Html(" selected") : Html.NONE,
                                 each.text))));
@@ -137,7 +137,7 @@ public final class VolumesPage {
                 <p class="quiet">{}</p>
                 {}{}
                 """, filter(State.CODED, bucket, server), Amounts.count(found.size(), "erasure-coded volume"),
-                Table.of("Volumes", List.of("Volume", "Bucket", "#Size", "#Shards", "Shards by server"), rows, "No such volume."),
+                Table.of("Volumes", List.of("Volume", "Bucket", "#Size", "#Shards", "Shards by server"), rows, "No matching volumes."),
                 shown.size() < ROWS ? Html.NONE : more(State.CODED, bucket, server, shown.getLast().getFirst().row.id())));
     }
 
@@ -147,19 +147,19 @@ public final class VolumesPage {
         Html places = Html.join(copies.stream().map(copy -> Html.of("<span class=\"copy\">{}{}</span>", copy.server,
                 copy.row.readOnly() ? Html.of(" {}", Table.state("fair", "read-only")) : Html.NONE)));
         return Html.of("""
-                <tr><th scope="row">{}<td>{}<td class="number">{}<td class="number">{} %<td>{}{}<td>{}
+                <tr><th scope="row">{}<td>{}<td class="number">{}<td class="number">{}%<td>{}{}<td>{}
                 """, id, first.collection().isEmpty() ? "–" : first.collection(), Amounts.size(first.size()),
                         Math.round(100 * garbage(copies)), places,
                 missing > 0 ? Html.of(" {}", Table.state("bad", missing + " missing")) : Html.NONE,
-                Html.of("<details class=\"menu\"><summary>Change</summary>{}{}{}{}{}</details>", JobPages.button("vacuum",
-                        "Free deleted space", "volume", id + ""),
-                        JobPages.button("scrub", "Look for damage", "volume", id + ""),
-                        JobPages.button("readonly", "Make read-only", "volume", id + "", "server", copies.getFirst().server),
-                        JobPages.button("writable", "Make writable", "volume", id + "", "server", copies.getFirst().server),
+                Html.of("<details class=\"menu\"><summary>Actions</summary>{}{}{}{}{}</details>", JobPages.button("vacuum",
+                        "Vacuum", "volume", id + ""),
+                        JobPages.button("scrub", "Scrub", "volume", id + ""),
+                        JobPages.button("readonly", "Mark read-only", "volume", id + "", "server", copies.getFirst().server),
+                        JobPages.button("writable", "Mark writable", "volume", id + "", "server", copies.getFirst().server),
                         Html.of("""
                                 <form method="post" action="run" class="line tight"><input type="hidden" name="volume" value="{}">
                                 <input type="hidden" name="server" value="{}"><input name="target" list="servers" required
-                                placeholder="Other server" aria-label="Move volume {} from {} to" spellcheck="false">
+                                placeholder="Target server" aria-label="Move volume {} from {} to" spellcheck="false">
                                 <button name="action" value="move">Move</button></form>""", id, copies.getFirst().server, id,
                                 copies.getFirst().server))
                                 .when(mayRepair));

@@ -41,7 +41,7 @@ public final class CopiesPage {
     }
 
     public List<Page> all() {
-        return List.of(Page.of("copies", "Copies", Right.READ, this::show), Page.of("copy-change", "", Right.REPAIR, this::change));
+        return List.of(Page.of("copies", "Replication", Right.READ, this::show), Page.of("copy-change", "", Right.REPAIR, this::change));
     }
 
     private Response show(Visit visit) throws IOException {
@@ -52,20 +52,21 @@ public final class CopiesPage {
                 return rows.size() < MOST;
             });
         }
-        return visit.show("Copies", "s3.events", Html.of("""
-                <p>What <code>weed filer.sync</code>, <code>filer.backup</code> and mounted clouds copy from here.</p>{}
-                <section><h2>Events of buckets</h2>{}</section>
-                """, Table.of("Copies", List.of("From", "To", "State", "#Behind", "#Waiting", "#Copied", "-Change"), rows,
-                        "Nothing is copied elsewhere. See weed help filer.sync and filer.backup."),
-                Table.of("Targets of events", List.of("Target", "Kind", "Where", "State", "#Behind"),
+        return visit.show("Replication", "s3.events", Html.of("""
+                <p>Outbound replication by <code>weed filer.sync</code>, <code>filer.backup</code>
+                and remote storage mounts.</p>{}
+                <section><h2>Event notification destinations</h2>{}</section>
+                """, Table.of("Replication jobs", List.of("Source", "Destination", "Status", "#Lag", "#Pending", "#Replicated", "-Actions"), rows,
+                        "No replication jobs. To set one up, see weed help filer.sync and weed help" + " filer.backup."),
+                Table.of("Event notification destinations", List.of("Name", "Type", "Endpoint", "Status", "#Lag"),
                         DeliveryStatus.all(files, MOST).stream().map(CopiesPage::row).toList(),
-                        "No program hears what happens in buckets. s3.events in weed shell says where events may go.")));
+                        "No event destinations. Add one with s3.events in weed shell.")));
     }
 
     private static Html row(DeliveryStatus target) {
         boolean isLate = target.behind().filter(behind -> behind.compareTo(LATE) > 0).isPresent();
-        Html state = target.problem().isEmpty() ? isLate ? Table.state("fair", "late") : Table.state("good", "up to date")
-                : Html.of("{}: {}", Table.state("bad", "waits"), target.problem());
+        Html state = target.problem().isEmpty() ? isLate ? Table.state("fair", "Lagging") : Table.state("good", "Up to date")
+                : Html.of("{}: {}", Table.state("bad", "Stalled"), target.problem());
         return Html.of("<tr><th scope=\"row\">{}<td>{}<td>{}<td>{}<td class=\"number\">{}", target.target(), target.kind(), target.place(),
                 state, target.behind().map(Amounts::span).orElse("–"));
     }
@@ -75,7 +76,7 @@ public final class CopiesPage {
         try {
             status = JSON.readTree(entry.getContent().toStringUtf8());
         } catch (JacksonException damaged) {
-            return Html.of("<tr><th scope=\"row\">{}<td colspan=\"6\">its report cannot be read", entry.getName());
+            return Html.of("<tr><th scope=\"row\">{}<td colspan=\"6\">Cannot read status report", entry.getName());
         }
         Instant reported = Instant.ofEpochSecond(entry.getAttributes().getMtime());
         Duration silence = Duration.between(reported, visit.now());
@@ -91,13 +92,13 @@ public final class CopiesPage {
     }
 
     private static Html actions(String name, JsonNode status, Duration silence) {
-        Html forget = Html.of("<button name=\"to\" value=\"forget\">Forget</button>").when(silence.compareTo(SILENT) > 0);
-        Html retry = Html.of("<button name=\"to\" value=\"retry\">Try again</button>").when(status.path("failedPaths").asLong(0) > 0);
+        Html forget = Html.of("<button name=\"to\" value=\"forget\">Remove</button>").when(silence.compareTo(SILENT) > 0);
+        Html retry = Html.of("<button name=\"to\" value=\"retry\">Retry</button>").when(status.path("failedPaths").asLong(0) > 0);
         boolean isPaused = status.path("paused").asBoolean(false);
         return Html.of("""
                 <form method="post" action="copy-change" class="line tight"><input type="hidden" name="copy" value="{}">
                 <button name="to" value="{}">{}</button>{}{}</form>
-                """, name, isPaused ? "continue" : "pause", isPaused ? "Go on" : "Pause", retry, forget);
+                """, name, isPaused ? "continue" : "pause", isPaused ? "Resume" : "Pause", retry, forget);
     }
 
     /** The paths that failed, each with a button that gives it up until it changes. */
@@ -108,7 +109,7 @@ public final class CopiesPage {
             forms.add(Html.of("""
                     <form method="post" action="copy-change" class="stack"><input type="hidden" name="copy" value="{}">
                     <input type="hidden" name="path" value="{}"><p>{}: {}</p>
-                    <p><button name="to" value="skip">Skip it until it changes</button></p></form>
+                    <p><button name="to" value="skip">Skip until next change</button></p></form>
                     """, name, PageLinks.field(path), path, failure.path("reason").asString("")));
         }
         return Html.of("<details class=\"menu\"><summary>Failed paths</summary>{}</details>", Html.join(forms)).when(!forms.isEmpty());
@@ -118,17 +119,17 @@ public final class CopiesPage {
         String name = visit.required("copy");
         String to = visit.required("to");
         EntryPath report = ReportFiles.DIRECTORY.child(name);
-        if (!name.endsWith(ReportFiles.ENDING) || files.find(report).isEmpty()) throw new HttpException(404, "there is no copy " + name);
+        if (!name.endsWith(ReportFiles.ENDING) || files.find(report).isEmpty()) throw new HttpException(404, "replication job " + name + " not found");
         EntryPath path = WantedState.path(name);
         WantedState before = files.find(path).map(Entry::getContent).map(WantedState::parse).orElse(WantedState.USUAL);
-        visit.changes("copy " + name + ": " + to);
+        visit.changes("replication job " + name + ": " + to);
         switch (to) {
             case "pause" -> store(path, new WantedState(true, before.retried(), before.skipped()), visit.now());
             case "continue" -> store(path, new WantedState(false, before.retried(), before.skipped()), visit.now());
             case "retry" -> store(path, new WantedState(before.isPaused(), visit.now(), before.skipped()), visit.now());
             case "skip" -> {
                 String failed = PageLinks.key(visit.required("path"));
-                visit.changes("copy " + name + ": skip " + failed);
+                visit.changes("replication job " + name + ": skip " + failed);
                 store(path, before.skipping(failed, visit.now()), visit.now());
             }
             case "forget" -> files.change(List.of(report, path), changes -> {
@@ -136,9 +137,9 @@ public final class CopiesPage {
                 if (changes.find(path).isPresent()) changes.delete(path);
                 return path;
             });
-            default -> throw new HttpException(400, "a copy can pause, continue, retry, skip or be forgotten, got " + to);
+            default -> throw new HttpException(400, "the action must be pause, continue, retry, skip or forget, got " + to);
         }
-        return visit.done(to.equals("forget") ? "It comes back if it runs again." : "Its process does that within seconds.", "copies");
+        return visit.done(to.equals("forget") ? "Replication job removed. It will reappear if it runs again." : "Request submitted. The replication job will apply it within a few seconds.", "copies");
     }
 
     private void store(EntryPath path, WantedState wanted, Instant now) throws IOException {
@@ -152,17 +153,17 @@ public final class CopiesPage {
 
     /** @param hasMenu whether the menu of the failed paths follows, so that they need not be named */
     private static Html state(JsonNode status, Duration silence, Duration behind, boolean hasMenu) {
-        if (silence.compareTo(SILENT) > 0) return Table.state("bad", "silent for " + Amounts.span(silence));
-        if (status.path("paused").asBoolean(false)) return Table.state("fair", "paused");
+        if (silence.compareTo(SILENT) > 0) return Table.state("bad", "No report for " + Amounts.span(silence));
+        if (status.path("paused").asBoolean(false)) return Table.state("fair", "Paused");
         String problem = status.path("waitsFor").asString("");
-        if (!problem.isEmpty()) return Html.of("{}: {}", Table.state("bad", "waits"), problem);
+        if (!problem.isEmpty()) return Html.of("{}: {}", Table.state("bad", "Stalled"), problem);
         long failed = status.path("failedPaths").asLong(0);
         if (failed > 0) {
             JsonNode first = status.path("failures").path(0);
             Html count = Table.state("fair", Amounts.count(failed, "path") + " failed");
-            return hasMenu && !first.isMissingNode() ? count : Html.of("{}, such as {}: {}", count,
+            return hasMenu && !first.isMissingNode() ? count : Html.of("{}, including {}: {}", count,
                     first.path("path").asString(""), first.path("reason").asString(""));
         }
-        return behind.compareTo(LATE) > 0 ? Table.state("fair", "late") : Table.state("good", "up to date");
+        return behind.compareTo(LATE) > 0 ? Table.state("fair", "Lagging") : Table.state("good", "Up to date");
     }
 }

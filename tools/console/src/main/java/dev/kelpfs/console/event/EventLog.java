@@ -53,7 +53,7 @@ public final class EventLog {
             boolean isDue = event.time().isAfter(last.plus(BETWEEN_CLEANINGS));
             if (isDue && cleaned.compareAndSet(last, event.time())) forgetOld(event.time());
         } catch (IOException failed) {
-            LOG.warn("the event is only in this log, as the filer did not take it: {}", failed.getMessage());
+            LOG.warn("failed to store the event in the filer; it is recorded only in this log: {}", failed.getMessage());
         }
     }
 

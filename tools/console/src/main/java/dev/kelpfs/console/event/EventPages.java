@@ -34,14 +34,14 @@ public final class EventPages {
     private Response list(Visit visit) throws IOException {
         String wanted = visit.parameter("with");
         List<Named> events = log.list(visit.parameter("after"), wanted, ROWS);
-        Html table = Table.of("Events", List.of("Time", "What", "Who"), events.stream().map(each -> row(each.event())).toList(),
-                wanted.isEmpty() ? "Nothing has happened yet." : "No event has this text.");
+        Html table = Table.of("Events", List.of("Time", "Event", "User"), events.stream().map(each -> row(each.event())).toList(),
+                wanted.isEmpty() ? "No events yet." : "No matching events.");
         Html more = events.size() < ROWS ? Html.NONE
-                : Table.more("events?after=" + events.getLast().name() + "&with=" + URLEncoder.encode(wanted, UTF_8), "Older ones");
+                : Table.more("events?after=" + events.getLast().name() + "&with=" + URLEncoder.encode(wanted, UTF_8), "Older events");
         return visit.show("Events", "", Html.of("""
                 <form method="get" action="events" class="line"><input type="search" name="with" value="{}"
-                placeholder="With this text" aria-label="Events with this text">
-                <button>Show</button><a class="button" href="events.jsonl" download>All as JSON lines</a></form>
+                placeholder="Search events" aria-label="Search events">
+                <button>Search</button><a class="button" href="events.jsonl" download>Export as JSONL</a></form>
                 <div class="fits">{}</div>{}
                 """, wanted, table, more));
     }
@@ -50,7 +50,7 @@ public final class EventPages {
         boolean hasFailed = !event.result().isEmpty() && !event.result().equals(Event.DONE);
         return Html.of("<tr><td>{}<td>{}{}<td>{}", Amounts.time(event.time()), event.what(),
                 hasFailed ? Html.of(" {}", Table.state("bad", "failed: " + event.result())) : Html.NONE,
-                event.who().isEmpty() ? Html.of("<span class=\"quiet\">the cluster</span>") : Html.of("{} <span class=\"quiet\">{}</span>",
+                event.who().isEmpty() ? Html.of("<span class=\"quiet\">System</span>") : Html.of("{} <span class=\"quiet\">{}</span>",
                         event.who(), event.from()));
     }
 

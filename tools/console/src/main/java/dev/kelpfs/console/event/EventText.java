@@ -21,7 +21,7 @@ final class EventText {
                     .asString(""),
                     event.path("what").asString(""), event.path("result").asString(""));
         } catch (JacksonException | DateTimeException damaged) {
-            throw new IllegalArgumentException("this is no event: " + damaged.getMessage(), damaged);
+            throw new IllegalArgumentException("invalid event: " + damaged.getMessage(), damaged);
         }
     }
 }

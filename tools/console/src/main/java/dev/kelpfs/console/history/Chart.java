@@ -23,13 +23,13 @@ public final class Chart {
         List<HistoryRow> rows = withGaps(span, measured);
         if (rows.size() < 2) {
             return Html.of("""
-                    <figure class="chart"><figcaption>{}</figcaption><p class="empty">The first figures come in half a minute.</p></figure>
+                    <figure class="chart"><figcaption>{}</figcaption><p class="empty">No data yet. Check back in 30 seconds.</p></figure>
                     """, title);
         }
         return Html.of("""
                 <figure class="chart"><figcaption>{}</figcaption>
                 <div class="plot" role="img" aria-label="{}" data-times="{}" data-names="{}" data-step="{}"{}></div>
-                <details><summary>As numbers</summary><div class="wide" tabindex="0" role="region" aria-label="{} as numbers"><table>
+                <details><summary>View as table</summary><div class="wide" tabindex="0" role="region" aria-label="{} table"><table>
                 <thead><tr><th scope="col">Time{}</thead><tbody>{}</tbody></table></div></details></figure>
                 """, title, sentence(span, rows, lines),
                 rows.stream().map(row -> Long.toString(row.epochSecond())).collect(Collectors.joining(",")),
@@ -73,9 +73,9 @@ public final class Chart {
             if (known.length == 0) continue;
             double least = Arrays.stream(known).min().orElse(0);
             double most = Arrays.stream(known).max().orElse(0);
-            parts.add(number(least) + " to " + number(most) + " " + line.figure.unit() + ", now " + number(known[known.length - 1]));
+            parts.add(number(least) + " to " + number(most) + " " + line.figure.unit() + ", currently " + number(known[known.length - 1]));
         }
-        return "Over the last " + span.text() + ": " + (parts.isEmpty() ? "nothing" : String.join("; ", parts));
+        return "Over the last " + span.text() + ": " + (parts.isEmpty() ? "no data" : String.join("; ", parts));
     }
 
     private static Html table(List<HistoryRow> rows, List<Line> lines) {

@@ -111,12 +111,12 @@ public final class History {
 
     /** Adds the rows of an earlier process. @throws IllegalArgumentException if the bytes are damaged or of another kind */
     public synchronized void read(byte[] bytes) {
-        if (bytes.length < 12) throw new IllegalArgumentException("the history ends too early");
+        if (bytes.length < 12) throw new IllegalArgumentException("history file is truncated");
         ByteBuffer in = ByteBuffer.wrap(bytes, 0, bytes.length - 4);
         int figures = in.getInt() == MAGIC ? in.getInt() : 0;
-        if (figures <= 0 || figures > FIGURES) throw new IllegalArgumentException("this is no history of this version");
+        if (figures <= 0 || figures > FIGURES) throw new IllegalArgumentException("unsupported history file format");
         if (checksum(bytes, bytes.length - 4) != ByteBuffer.wrap(bytes).getInt(bytes.length - 4)) {
-            throw new IllegalArgumentException("the checksum of the history is wrong");
+            throw new IllegalArgumentException("history file checksum mismatch");
         }
         for (Span span : Span.values()) {
             for (int left = in.getInt(); left > 0; left--) {

@@ -44,7 +44,7 @@ public final class Measurements implements AutoCloseable {
         this.file = file;
         this.requests = requests;
         this.cluster = cluster;
-        this.task = new PeriodicTask("measuring for the charts", Thread.ofVirtual().name("kelp-console-history").factory(),
+        this.task = new PeriodicTask("chart metrics sampling", Thread.ofVirtual().name("kelp-console-history").factory(),
                 environment.ticker(), STEP, this::measure);
     }
 
@@ -87,7 +87,7 @@ public final class Measurements implements AutoCloseable {
             while (bytes.hasRemaining() && stored.read(bytes, bytes.position()) > 0) { }
             history.read(bytes.array());
         } catch (IOException | IllegalArgumentException damaged) {
-            LOG.warn("the charts of the console begin anew, because {} cannot be read: {}", path, damaged.getMessage());
+            LOG.warn("resetting the console's chart history because {} cannot be read: {}", path, damaged.getMessage());
         }
     }
 
@@ -102,7 +102,7 @@ public final class Measurements implements AutoCloseable {
             }
             disk.rename(next, path);
         } catch (IOException failed) {
-            LOG.warn("cannot write the history of the console's charts: {}", failed.getMessage());
+            LOG.warn("cannot write the console's chart history: {}", failed.getMessage());
         }
     }
 

@@ -21,11 +21,11 @@ public record Html(String text) {
         int from = 0;
         for (Object value : values) {
             int at = template.indexOf(PLACE, from);
-            if (at < 0) throw new IllegalArgumentException("more values than places in: " + template);
+            if (at < 0) throw new IllegalArgumentException("more values than placeholders in: " + template);
             out.append(template, from, at).append(value instanceof Html made ? made.text : HtmlPage.escaped(String.valueOf(value)));
             from = at + PLACE.length();
         }
-        if (template.indexOf(PLACE, from) >= 0) throw new IllegalArgumentException("more places than values in: " + template);
+        if (template.indexOf(PLACE, from) >= 0) throw new IllegalArgumentException("more placeholders than values in: " + template);
         return new Html(out.append(template, from, template.length()).toString());
     }
 

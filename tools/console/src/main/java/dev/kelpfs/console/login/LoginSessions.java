@@ -124,7 +124,7 @@ public final class LoginSessions {
             for (ConsoleSession old : all.stream().skip(MOST_OF_USER).toList()) files.delete(old.id());
         } catch (IOException silent) {
             // The next login does it.
-            LOG.debug("old sessions stay", silent);
+            LOG.debug("failed to evict old sessions", silent);
         }
     }
 
@@ -189,7 +189,7 @@ public final class LoginSessions {
         try {
             end(id);
         } catch (IOException silent) {
-            LOG.debug("a session that is refused stays in the filer", silent);
+            LOG.debug("failed to delete an invalid session from the filer", silent);
         }
     }
 

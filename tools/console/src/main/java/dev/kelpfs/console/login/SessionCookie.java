@@ -91,7 +91,7 @@ record SessionCookie(String value) {
             cipher.init(mode, new SecretKeySpec(hmac(value, "kelp-console-renewal"), "AES"), new GCMParameterSpec(TAG_BITS, iv));
             return cipher.doFinal(text);
         } catch (GeneralSecurityException changed) {
-            throw new IllegalArgumentException("this was not encrypted with the same cookie", changed);
+            throw new IllegalArgumentException("the data was not encrypted with this cookie", changed);
         }
     }
 
@@ -99,7 +99,7 @@ record SessionCookie(String value) {
         try {
             return MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8));
         } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("each Java has SHA-256", missing);
+            throw new IllegalStateException("SHA-256 is required on every Java platform", missing);
         }
     }
 
@@ -109,7 +109,7 @@ record SessionCookie(String value) {
             mac.init(new SecretKeySpec(key.getBytes(UTF_8), "HmacSHA256"));
             return mac.doFinal(text.getBytes(UTF_8));
         } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("each Java has HmacSHA256", missing);
+            throw new IllegalStateException("HmacSHA256 is required on every Java platform", missing);
         }
     }
 

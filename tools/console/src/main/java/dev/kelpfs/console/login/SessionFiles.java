@@ -54,7 +54,7 @@ final class SessionFiles {
     private <T> T ask(Callable<T> question) throws IOException {
         if (isSilent.get()) {
             probe();
-            throw new IOException("the filer does not answer");
+            throw new IOException("the filer is unreachable");
         }
         FutureTask<T> task = new FutureTask<>(question);
         Thread.ofVirtual().name("kelp-console-session").start(task);
@@ -63,11 +63,11 @@ final class SessionFiles {
         } catch (TimeoutException | ExecutionException failed) {
             isSilent.set(true);
             probe();
-            throw new IOException(failed instanceof TimeoutException ? "the filer does not answer within " + LONGEST.toSeconds() + " s"
+            throw new IOException(failed instanceof TimeoutException ? "the filer did not respond within " + LONGEST.toSeconds() + " s"
                     : String.valueOf(requireNonNull(failed.getCause()).getMessage()), failed);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while asking the filer");
+            throw new InterruptedIOException("interrupted while waiting for the filer");
         }
     }
 
@@ -79,7 +79,7 @@ final class SessionFiles {
                 files.find(ConsoleSession.DIRECTORY);
                 isSilent.set(false);
             } catch (IOException silent) {
-                LOG.debug("the filer does not answer yet", silent);
+                LOG.debug("the filer is still unreachable", silent);
             } finally {
                 isProbed.set(false);
             }
@@ -102,7 +102,7 @@ final class SessionFiles {
             else known.remove(id);
             return found;
         } catch (IOException silent) {
-            LOG.debug("the filer does not tell who is logged in, so those go on whom this console knows", silent);
+            LOG.debug("session lookup in the filer failed; falling back to this console's cached sessions", silent);
             return before.map(Known::session);
         }
     }
@@ -118,7 +118,7 @@ final class SessionFiles {
         try {
             put(session);
         } catch (IOException silent) {
-            LOG.warn("the session of {} is known to this console alone, as the filer does not answer: {}", session.user(),
+            LOG.warn("the session of {} is valid only on this console because the filer is unreachable: {}", session.user(),
                     silent.getMessage());
         }
     }
@@ -141,7 +141,7 @@ final class SessionFiles {
                 return now;
             }));
         } catch (IOException silent) {
-            LOG.debug("the filer does not store a change of a session: {}", silent.getMessage());
+            LOG.debug("failed to store a session update in the filer: {}", silent.getMessage());
         }
     }
 

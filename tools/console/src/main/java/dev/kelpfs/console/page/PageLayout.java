@@ -40,15 +40,15 @@ public final class PageLayout {
                 item.isCurrent ? new Html(" aria-current=\"page\"") : Html.NONE, item.title)));
         return response(status, head(title).plus(Html.of("""
                 <body>
-                <a class="skip" href="#main">To the content</a>
+                <a class="skip" href="#main">Skip to content</a>
                 <header>
                 <p class="brand"><a href="./">Kelp</a></p>
                 <form class="search" role="search" action="search"><input type="search" name="text" placeholder="Search"
-                aria-label="Search everything" spellcheck="false"></form>
-                <nav aria-label="Pages"><ul>
+                aria-label="Search the console" spellcheck="false"></form>
+                <nav aria-label="Main"><ul>
                 {}
                 </ul></nav>
-                <form class="account" method="post" action="logout"><a href="sessions" title="You are logged in as {}: your sessions">{}</a>
+                <form class="account" method="post" action="logout"><a href="sessions" title="Logged in as {}. View sessions">{}</a>
                 <button type="button" data-theme-switch hidden>Dark</button><button>Log out</button></form>
                 </header>
                 <div class="content">
@@ -59,12 +59,12 @@ public final class PageLayout {
                 </main>
                 <footer>
                 {}
-                <p>Kelp {} · as of <time{} datetime="{}" data-form="time">{} UTC</time></p>
+                <p>Kelp {} · Last updated <time{} datetime="{}" data-form="time">{} UTC</time></p>
                 </footer>
                 </div>
                 </body></html>
                 """, links, user, user, notice, title, main,
-                command.isEmpty() ? Html.NONE : Html.of("<p class=\"command\">The same in <code>weed shell</code>: <code>{}</code></p>",
+                command.isEmpty() ? Html.NONE : Html.of("<p class=\"command\">Equivalent <code>weed shell</code> command: <code>{}</code></p>",
                         command),
                 KelpVersion.RELEASE, new Html(" id=\"as-of\"").when(isRefreshed), now, CLOCK.format(now))));
     }

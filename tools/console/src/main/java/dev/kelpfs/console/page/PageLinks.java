@@ -20,7 +20,7 @@ public final class PageLinks {
         try {
             return URLDecoder.decode(field, UTF_8);
         } catch (IllegalArgumentException malformed) {
-            throw new HttpException(400, "a key is sent as in an address, got " + field);
+            throw new HttpException(400, "the key must be URL-encoded, got " + field);
         }
     }
 

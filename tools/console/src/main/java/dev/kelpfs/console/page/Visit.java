@@ -63,7 +63,7 @@ public final class Visit {
     /** The same, which must not be empty. */
     public String requiredParameter(String name) {
         return request.parameter(name).filter(value -> !value.isEmpty())
-                .orElseThrow(() -> new HttpException(400, "the address lacks \"" + name + "\""));
+                .orElseThrow(() -> new HttpException(400, "missing query parameter \"" + name + "\""));
     }
 
     /** A field of the form that was sent; empty text if it is not there. */
@@ -78,11 +78,11 @@ public final class Visit {
 
     private Query form() throws IOException {
         // Else a GET with a body would get past the checks for changes.
-        if (!isChange()) throw new HttpException(405, "forms are sent by POST");
+        if (!isChange()) throw new HttpException(405, "forms must be submitted with POST");
         Query known = form;
         if (known == null) {
             byte[] body = new BodyInputStream(request.body()).readNBytes(MOST_FORM_BYTES + 1);
-            if (body.length > MOST_FORM_BYTES) throw new HttpException(413, "the form is larger than 1 MiB");
+            if (body.length > MOST_FORM_BYTES) throw new HttpException(413, "the form exceeds 1 MiB");
             known = Query.parse(new String(body, UTF_8));
             form = known;
         }
@@ -92,7 +92,7 @@ public final class Visit {
     /** The value of a field, which must not be empty. */
     public String required(String name) throws IOException {
         String value = field(name).strip();
-        if (value.isEmpty()) throw new HttpException(400, "\"" + name + "\" is missing");
+        if (value.isEmpty()) throw new HttpException(400, "\"" + name + "\" is required");
         return value;
     }
 

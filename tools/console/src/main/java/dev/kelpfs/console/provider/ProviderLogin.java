@@ -43,8 +43,7 @@ public record ProviderLogin(String name, String title, Client client, String rol
             if (configuration.text(key, "").isEmpty()) continue;
             ProviderLogin next = read(configuration, name, files);
             if (found.stream().anyMatch(each -> each.title.equals(next.title))) {
-                throw new ConfigurationException("two sections of [console.login.…] have the title \"" + next.title
-                        + "\"; give one of them another");
+                throw new ConfigurationException("two [console.login.…] sections have the title \"" + next.title + "\"; titles must be unique");
             }
             found.add(next);
         }
@@ -54,18 +53,17 @@ public record ProviderLogin(String name, String title, Client client, String rol
     private static ProviderLogin read(Configuration configuration, String name, TextFileReader files) throws ConfigurationException {
         String section = SECTIONS + name + ".";
         if (!name.matches("[A-Za-z0-9_-]+")) {
-            throw new ConfigurationException("a section [console.login.…] is named by letters, digits, _ and -, got " + name);
+            throw new ConfigurationException("[console.login.…] section names may contain only letters, digits, _ and -, got " + name);
         }
         String issuer = configuration.text(section + "issuer", "");
         if (!issuer.matches("https?://[A-Za-z0-9][\\x21-\\x7e&&[^?%]]*")) {
-            throw new ConfigurationException(section + "issuer must be the URL of the provider as its tokens name it, as in"
-                    + " https://id.example.com/realms/staff, got \"" + issuer + "\"");
+            throw new ConfigurationException(section + "issuer must be the issuer URL that appears in the provider's tokens, e.g." + " https://id.example.com/realms/staff, got \"" + issuer + "\"");
         }
         String id = configuration.text(section + "client_id", "");
-        if (id.isEmpty()) throw new ConfigurationException(section + "client_id is missing: the name of the console at " + issuer);
+        if (id.isEmpty()) throw new ConfigurationException(section + "client_id is missing; set it to the console's client ID at " + issuer);
         String role = configuration.text(section + "role", "");
         if (!role.isEmpty() && !role.matches("arn:aws:iam::[0-9]*:role/.+")) {
-            throw new ConfigurationException(section + "role must be like arn:aws:iam::000000000000:role/console, got \"" + role + "\"");
+            throw new ConfigurationException(section + "role must be a role ARN such as arn:aws:iam::000000000000:role/console, got \"" + role + "\"");
         }
         String scopes = configuration.text(section + "scopes", "");
         String title = configuration.text(section + "title", "");
@@ -81,7 +79,7 @@ public record ProviderLogin(String name, String title, Client client, String rol
             throw new ConfigurationException("set only one of " + section + "client_secret and " + section + "client_secret_file");
         }
         return file.isEmpty() ? () -> text : () -> files.read(LocalPath.of(file)).map(String::strip)
-                .orElseThrow(() -> new IOException("the file " + file + " of " + section + "client_secret_file does not exist"));
+                .orElseThrow(() -> new IOException(section + "client_secret_file: file " + file + " does not exist"));
     }
 
     private static Optional<URI> console(Configuration configuration, String section) throws ConfigurationException {
@@ -90,7 +88,6 @@ public record ProviderLogin(String name, String title, Client client, String rol
         if (url.matches("https?://[A-Za-z0-9.:\\[\\]-]+(/[A-Za-z0-9._~-]+)*/?")) {
             return Optional.of(URI.create(url.replaceFirst("/?$", "/")));
         }
-        throw new ConfigurationException(section + "url must be where browsers reach the console, as in https://console.example.com/,"
-                + " got \"" + url + "\"");
+        throw new ConfigurationException(section + "url must be the public URL of the console, e.g. https://console.example.com/, got \"" + url + "\"");
     }
 }

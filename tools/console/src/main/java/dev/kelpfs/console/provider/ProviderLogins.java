@@ -89,10 +89,10 @@ public final class ProviderLogins implements LoginRenewal {
             return Optional.of(grant(provider.get(), flow.renew(provider.get().client(), renewal), request));
         } catch (TokenException refused) {
             if (refused.problem() == TokenProblem.NO_KEYS) throw new IOException(refused.getMessage(), refused);
-            LOG.info("a session ends, as {} does not renew it: {}", way, refused.getMessage());
+            LOG.info("ending session because {} rejected its renewal: {}", way, refused.getMessage());
             return Optional.empty();
         } catch (IamException refused) {
-            LOG.info("a session of {} ends: {}", way, refused.getMessage());
+            LOG.info("ending {} session: {}", way, refused.getMessage());
             return Optional.empty();
         }
     }

@@ -71,14 +71,13 @@ public final class ProviderPages {
     /** What to say after somebody has logged out who came in by a provider; nothing for others. @param way of the session */
     public Html afterLogout(String way) {
         return logins.all().stream().filter(each -> each.title().equals(way)).findFirst().map(provider -> Html.of(
-                "<p role=\"status\">You are logged out here. You may still be logged in at {}: log out there, too, if others use this"
-                        + " browser.</p>", provider.title())).orElse(Html.NONE);
+                "<p role=\"status\">You have been logged out of the console, but may still be logged in to" + " {}. If this is a shared computer, log out there too.</p>", provider.title())).orElse(Html.NONE);
     }
 
     /** Sends the browser to a provider. */
     public Response away(Request request, Outcome outcome) {
         Optional<ProviderLogin> provider = logins.named(request.parameter("provider").orElse(""));
-        if (provider.isEmpty()) return outcome.refuse(404, "There is no such identity provider here.");
+        if (provider.isEmpty()) return outcome.refuse(404, "Unknown identity provider.");
         byte[] secret = new byte[SECRET_BYTES];
         random.nextBytes(secret);
         LoginAttempt attempt = new LoginAttempt(HexFormat.of().formatHex(secret), back(request, provider.get(), outcome.isSecure(request)));
@@ -93,7 +92,7 @@ public final class ProviderPages {
     }
 
     private static String silent(ProviderLogin provider, IOException failure) {
-        return provider.title() + " cannot be asked now: " + failure.getMessage() + ". You can log in with an access key.";
+        return provider.title() + " is unavailable: " + failure.getMessage() + ". You can log in with an access key instead.";
     }
 
     /**
@@ -123,22 +122,21 @@ public final class ProviderPages {
         Optional<LoginAttempt> attempt = provider.flatMap(each -> attempt(known[1], known[2])).filter(begun ->
                 MessageDigest.isEqual(begun.state().getBytes(UTF_8), request.parameter("state").orElse("").getBytes(UTF_8)));
         if (attempt.isEmpty()) {
-            return outcome.refuse(403, "This login was not begun in this browser at this address within the last " + MINUTES
-                    + " minutes. Begin it here.");
+            return outcome.refuse(403, "This login request has expired (after " + MINUTES + " minutes), or was started in a different browser or at a different URL. Log in again.");
         }
         String issuer = provider.get().client().issuer();
-        if (!request.parameter("iss").orElse(issuer).equals(issuer)) return outcome.refuse(403, "This answer is of another provider.");
+        if (!request.parameter("iss").orElse(issuer).equals(issuer)) return outcome.refuse(403, "The response came from a different identity provider.");
         String code = request.parameter("code").orElse("");
         if (code.isEmpty()) {
-            return outcome.refuse(403, provider.get().title() + " did not let you in: " + request.parameter("error_description")
-                    .or(() -> request.parameter("error")).orElse("no reason was given"));
+            return outcome.refuse(403, provider.get().title() + " denied the login: " + request.parameter("error_description")
+                    .or(() -> request.parameter("error")).orElse("no reason given"));
         }
         try {
             return outcome.begin(request, logins.finish(provider.get(), attempt.get(), code, request));
         } catch (TokenException refused) {
             return outcome.refuse(403, provider.get().title() + ": " + refused.getMessage());
         } catch (IamException refused) {
-            return outcome.refuse(403, provider.get().title() + " knows you, but you may not use this console: " + refused.reason());
+            return outcome.refuse(403, provider.get().title() + " authenticated you, but you are not authorized to use this console: " + refused.reason());
         } catch (IOException silent) {
             return outcome.refuse(502, silent(provider.get(), silent));
         }

@@ -38,13 +38,13 @@ final class GroupPages {
                 .map(name -> Html.of("<tr><th scope=\"row\"><a href=\"{}\">{}</a>", link(name), name)).toList();
         String next = page.text("Marker");
         return visit.show("Groups", "s3.group.list", Html.of("""
-                <nav class="path" aria-label="Above"><ol><li><a href="users">Users</a></ol></nav>
+                <nav class="path" aria-label="Breadcrumb"><ol><li><a href="users">Users</a></ol></nav>
                 <form method="post" action="group-create" class="line"><input name="name" required maxlength="128"
-                pattern="[A-Za-z0-9_+=,.@\\-]+" placeholder="New group" aria-label="Name of a new group" spellcheck="false">
-                <button class="main">Create</button></form>
+                pattern="[A-Za-z0-9_+=,.@\\-]+" placeholder="Group name" aria-label="Group name" spellcheck="false">
+                <button class="main">Create group</button></form>
                 {}{}
                 """, Table.of("Groups", List.of("Name"), rows, "No groups yet."),
-                Table.more(PageLinks.to("groups", "after", next), "More groups").when(!next.isEmpty())));
+                Table.more(PageLinks.to("groups", "after", next), "Next page").when(!next.isEmpty())));
     }
 
     private Response show(Visit visit) throws IOException {
@@ -60,16 +60,17 @@ final class GroupPages {
         }
         String next = group.text("Marker");
         return visit.show(name, Visit.command("s3.group.show -name=", name), Html.of("""
-                <nav class="path" aria-label="Above"><ol><li><a href="users">Users</a><li><a href="groups">Groups</a></ol></nav>
+                <nav class="path" aria-label="Breadcrumb"><ol><li><a href="users">Users</a><li><a href="groups">Groups</a></ol></nav>
                 <section><h2>Members</h2>{}{}
                 <form method="post" action="group-join" class="line"><input type="hidden" name="group" value="{}">
-                <input name="user" required placeholder="User" aria-label="User" spellcheck="false"><button>Add</button></form></section>
+                <input name="user" required placeholder="User name" aria-label="User name" spellcheck="false">
+                <button>Add user</button></form></section>
                 {}
-                <details class="menu danger"><summary>Delete this group</summary><form method="post" action="group-delete" class="stack">
-                <input type="hidden" name="name" value="{}"><p>Its members stay, without its policies.</p>
+                <details class="menu danger"><summary>Delete group</summary><form method="post" action="group-delete" class="stack">
+                <input type="hidden" name="name" value="{}"><p>Members are not deleted, but lose the group's permissions.</p>
                 <button class="danger">Delete {}</button></form></details>
-                """, Table.of("Members", List.of("User", "-Change"), rows, "Nobody."),
-                Table.more(PageLinks.to("group", "name", name, "after", next), "More members").when(!next.isEmpty()), name,
+                """, Table.of("Members", List.of("User", "-Actions"), rows, "No members."),
+                Table.more(PageLinks.to("group", "name", name, "after", next), "Next page").when(!next.isEmpty()), name,
                 policies.of(visit, new PolicyHolder(PolicyHolder.GROUP, name)), name, name));
     }
 
@@ -77,7 +78,7 @@ final class GroupPages {
         String name = visit.required("name");
         visit.changes("group " + name + " created");
         iam.ask(visit, "CreateGroup", NAME, name);
-        return visit.done("The group " + name + " is there. Give it policies and members.", link(name));
+        return visit.done("Group " + name + " created. You can now attach policies and add users.", link(name));
     }
 
     private Response join(Visit visit) throws IOException {
@@ -85,7 +86,7 @@ final class GroupPages {
         String user = visit.required("user");
         visit.changes("user " + user + " added to group " + group);
         iam.ask(visit, "AddUserToGroup", NAME, group, "UserName", user);
-        return visit.done(user + " belongs to " + group + ".", link(group));
+        return visit.done("User " + user + " added to group " + group + ".", link(group));
     }
 
     private Response leave(Visit visit) throws IOException {
@@ -93,7 +94,7 @@ final class GroupPages {
         String user = visit.required("user");
         visit.changes("user " + user + " removed from group " + group);
         iam.ask(visit, "RemoveUserFromGroup", NAME, group, "UserName", user);
-        return visit.done(user + " does not belong to " + group + " any more.", link(group));
+        return visit.done("User " + user + " removed from group " + group + ".", link(group));
     }
 
     /** IAM deletes only groups that have nothing any more. */
@@ -112,6 +113,6 @@ final class GroupPages {
             iam.ask(visit, "DeleteGroupPolicy", NAME, name, "PolicyName", policy.element().getTextContent());
         }
         iam.ask(visit, "DeleteGroup", NAME, name);
-        return visit.done("The group " + name + " is deleted.", "groups");
+        return visit.done("Group " + name + " deleted.", "groups");
     }
 }

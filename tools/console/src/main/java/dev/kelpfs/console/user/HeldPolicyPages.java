@@ -42,17 +42,17 @@ final class HeldPolicyPages {
             String arn = policy.text("PolicyArn");
             given.add(arn);
             rows.add(Html.of("""
-                    <tr><th scope="row">{}<td>shared<td>{}
+                    <tr><th scope="row">{}<td>Managed<td>{}
                     """, name(PageLinks.to("policy", "arn", arn), policy.text("PolicyName"), maySee), Html.of("""
                     <form method="post" action="policy-take" class="line tight">{}
-                    <input type="hidden" name="policy" value="{}"><button>Take away</button></form>
+                    <input type="hidden" name="policy" value="{}"><button>Detach</button></form>
                     """, fields(holder), arn).when(mayGive)));
         }
         for (Part policy : iam.ask(visit, "List" + holder.kind() + "Policies", holder.parameter(), holder.name(), "MaxItems", MOST)
                 .members("PolicyNames")) {
             String name = policy.element().getTextContent();
             rows.add(Html.of("""
-                    <tr><th scope="row">{}<td>of its own<td>{}
+                    <tr><th scope="row">{}<td>Inline<td>{}
                     """, name(link(holder, name), name, mayWrite), Html.of("""
                     <form method="post" action="own-policy-delete" class="line tight">{}<input type="hidden" name="policy" value="{}">
                     <button class="danger" data-confirm="Delete this policy?">Delete</button></form>
@@ -61,9 +61,9 @@ final class HeldPolicyPages {
         return Html.of("""
                 <section><h2>Policies</h2>{}
                 {}{}</section>
-                """, Table.of("Policies", List.of("Name", "Kind", "-Change"), rows, "None."),
+                """, Table.of("Policies", List.of("Name", "Type", "-Actions"), rows, "No policies."),
                 mayGive ? choice(visit, holder, given) : Html.NONE,
-                Html.of("<p><a class=\"button\" href=\"{}\">Write one for {} alone</a></p>", link(holder, ""), holder.name())
+                Html.of("<p><a class=\"button\" href=\"{}\">Create inline policy for {}</a></p>", link(holder, ""), holder.name())
                         .when(mayWrite));
     }
 
@@ -92,25 +92,25 @@ final class HeldPolicyPages {
             return Html.NONE;
         }
         return Html.of("""
-                <form method="post" action="policy-give" class="line">{}<select name="policy" aria-label="Shared policy">{}</select>
-                <button>Give</button></form>
+                <form method="post" action="policy-give" class="line">{}<select name="policy" aria-label="Managed policy">{}</select>
+                <button>Attach policy</button></form>
                 """, fields(holder), Html.join(options)).when(!options.isEmpty());
     }
 
     private Response give(Visit visit) throws IOException {
         PolicyHolder holder = PolicyHolder.ofForm(visit);
         String policy = visit.required("policy");
-        visit.changes("policy " + policy + " given to " + holder);
+        visit.changes("policy " + policy + " attached to " + holder);
         iam.ask(visit, "Attach" + holder.kind() + "Policy", holder.parameter(), holder.name(), "PolicyArn", policy);
-        return visit.done("The policy counts from now on.", holder.link());
+        return visit.done("Policy attached.", holder.link());
     }
 
     private Response take(Visit visit) throws IOException {
         PolicyHolder holder = PolicyHolder.ofForm(visit);
         String policy = visit.required("policy");
-        visit.changes("policy " + policy + " taken from " + holder);
+        visit.changes("policy " + policy + " detached from " + holder);
         iam.ask(visit, "Detach" + holder.kind() + "Policy", holder.parameter(), holder.name(), "PolicyArn", policy);
-        return visit.done("The policy does not count any more.", holder.link());
+        return visit.done("Policy detached.", holder.link());
     }
 
     private String document(Visit visit, PolicyHolder holder, String policy) throws IOException {
@@ -122,10 +122,10 @@ final class HeldPolicyPages {
         PolicyHolder holder = new PolicyHolder(visit.requiredParameter("kind"), visit.requiredParameter("holder"));
         String policy = visit.parameter("policy");
         Html name = policy.isEmpty() ? PolicyPages.nameField() : Html.of("<input type=\"hidden\" name=\"policy\" value=\"{}\">", policy);
-        return visit.show(policy.isEmpty() ? "A policy for " + holder.name() : policy, "", Html.of("""
-                <nav class="path" aria-label="Above"><ol><li><a href="{}">{}</a></ol></nav>
+        return visit.show(policy.isEmpty() ? "Create inline policy for " + holder.name() : policy, "", Html.of("""
+                <nav class="path" aria-label="Breadcrumb"><ol><li><a href="{}">{}</a></ol></nav>
                 <form method="post" action="own-policy-store" class="stack">{}{}{}
-                <p><button class="main">Check and store</button></p></form>
+                <p><button class="main">Save policy</button></p></form>
                 """, holder.link(), holder.name(), fields(holder), name, PolicyPages.editor(policy.isEmpty() ? PolicyPages.EXAMPLE
                         : document(visit, holder, policy))));
     }
@@ -134,17 +134,17 @@ final class HeldPolicyPages {
         PolicyHolder holder = PolicyHolder.ofForm(visit);
         String policy = visit.required("policy");
         String document = visit.required("document");
-        visit.changes("policy " + policy + " of " + holder + ": " + document);
+        visit.changes("inline policy " + policy + " of " + holder + " saved: " + document);
         iam.ask(visit, "Put" + holder.kind() + "Policy", holder.parameter(), holder.name(), "PolicyName", policy,
                 "PolicyDocument", document);
-        return visit.done("The policy counts from now on.", holder.link());
+        return visit.done("Inline policy saved.", holder.link());
     }
 
     private Response delete(Visit visit) throws IOException {
         PolicyHolder holder = PolicyHolder.ofForm(visit);
         String policy = visit.required("policy");
-        visit.changes("policy " + policy + " of " + holder + " deleted; it was " + document(visit, holder, policy));
+        visit.changes("inline policy " + policy + " of " + holder + " deleted; previous document: " + document(visit, holder, policy));
         iam.ask(visit, "Delete" + holder.kind() + "Policy", holder.parameter(), holder.name(), "PolicyName", policy);
-        return visit.done("The policy is deleted.", holder.link());
+        return visit.done("Inline policy deleted.", holder.link());
     }
 }

@@ -78,7 +78,7 @@ public final class Iam {
             factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
             return new Part(factory.newDocumentBuilder().parse(new ByteArrayInputStream(document.getBytes(UTF_8))).getDocumentElement());
         } catch (ParserConfigurationException | SAXException broken) {
-            throw new IllegalStateException("the answer of IAM is no XML", broken);
+            throw new IllegalStateException("the IAM response is not valid XML", broken);
         }
     }
 }

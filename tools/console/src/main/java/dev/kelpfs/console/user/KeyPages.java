@@ -33,26 +33,26 @@ final class KeyPages {
             boolean isActive = key.text("Status").equals("Active");
             rows.add(Html.of("""
                     <tr><th scope="row"><code>{}</code><td>{}<td>{}<td>{}
-                    """, id, Table.state(isActive ? "good" : "fair", isActive ? "works" : "off"), lastUse(visit, id), Html.of("""
+                    """, id, Table.state(isActive ? "good" : "fair", isActive ? "Active" : "Inactive"), lastUse(visit, id), Html.of("""
                     <form method="post" action="key-change" class="line tight">
                     <input type="hidden" name="user" value="{}"><input type="hidden" name="key" value="{}">
                     <button name="to" value="{}">{}</button><button name="to" value="Deleted" class="danger"
-                    data-confirm="Delete this key? Programs that use it stop working.">
+                    data-confirm="Delete this access key? Applications that use it will lose access.">
                     Delete</button></form>
-                    """, user, id, isActive ? "Inactive" : "Active", isActive ? "Switch off" : "Switch on").when(mayChange)));
+                    """, user, id, isActive ? "Inactive" : "Active", isActive ? "Deactivate" : "Activate").when(mayChange)));
         }
         return Html.of("""
                 <section><h2>Access keys</h2>{}{}</section>
-                """, Table.of("Access keys", List.of("Key", "State", "Last use", "-Change"), rows, "None. Without one, " + user
-                        + " cannot log in."), Html.of("""
-                <form method="post" action="key-create"><input type="hidden" name="user" value="{}"><button class="main">New key</button>
+                """, Table.of("Access keys", List.of("Access key ID", "Status", "Last used", "-Actions"), rows, "No access keys. " + user + " cannot log in without one."), Html.of("""
+                <form method="post" action="key-create"><input type="hidden" name="user" value="{}">
+                <button class="main">Create access key</button>
                 </form>""", user).when(visit.session().mayAnywhere("iam:CreateAccessKey")));
     }
 
     private Html lastUse(Visit visit, String key) throws IOException {
         try {
             String time = iam.ask(visit, "GetAccessKeyLastUsed", "AccessKeyId", key).text("LastUsedDate");
-            return time.isEmpty() ? Html.of("<span class=\"quiet\">never</span>") : Amounts.time(Instant.parse(time));
+            return time.isEmpty() ? Html.of("<span class=\"quiet\">Never</span>") : Amounts.time(Instant.parse(time));
         } catch (HttpException refused) {
             return Html.of("–");
         }
@@ -61,22 +61,22 @@ final class KeyPages {
     /** Shows the secret, which nobody can see again. */
     private Response create(Visit visit) throws IOException {
         String user = visit.required("user");
-        visit.changes("new access key for user " + user);
+        visit.changes("access key created for user " + user);
         Part key = iam.ask(visit, "CreateAccessKey", "UserName", user);
         String id = key.text("AccessKeyId");
         String secret = key.text("SecretAccessKey");
-        return visit.show("A new key for " + user, "", Html.of("""
-                <p><strong>Keep it now: the secret is shown this once.</strong></p>
+        return visit.show("Access key created for " + user, "", Html.of("""
+                <p><strong>Save the secret key now. You cannot view it again later.</strong></p>
                 <dl class="facts"><dt>Access key<dd><code>{}</code><dt>Secret key<dd><code>{}</code></dl>
-                <h2>For a terminal</h2><pre tabindex="0" aria-label="For a terminal">export AWS_ACCESS_KEY_ID={}
+                <h2>Environment variables</h2><pre tabindex="0" aria-label="Environment variables">export AWS_ACCESS_KEY_ID={}
                 export AWS_SECRET_ACCESS_KEY={}
                 export AWS_DEFAULT_REGION=us-east-1</pre>
-                <h2>For rclone</h2><pre tabindex="0" aria-label="For rclone">[kelp]
+                <h2>rclone configuration</h2><pre tabindex="0" aria-label="rclone configuration">[kelp]
                 type = s3
                 provider = Other
                 access_key_id = {}
                 secret_access_key = {}</pre>
-                <p><a class="button" href="{}">I have kept it</a></p>
+                <p><a class="button" href="{}">Done</a></p>
                 """, id, secret, id, secret, id, secret, UserPages.link(user)));
     }
 
@@ -85,10 +85,10 @@ final class KeyPages {
         String key = visit.required("key");
         String to = visit.required("to");
         if (key.equals(visit.session().key().id())) throw new HttpException(400,
-                "you are logged in with this key; log in with another one first");
+                "you cannot modify the access key that you are logged in with;" + " log in with a different key first");
         visit.changes("access key " + key + " of user " + user + ": " + to);
         if (to.equals("Deleted")) iam.ask(visit, "DeleteAccessKey", "UserName", user, "AccessKeyId", key);
         else iam.ask(visit, "UpdateAccessKey", "UserName", user, "AccessKeyId", key, "Status", to);
-        return visit.done(to.equals("Active") ? "The key works." : "The key does not work any more.", UserPages.link(user));
+        return visit.done(to.equals("Active") ? "Access key activated." : "Access key revoked.", UserPages.link(user));
     }
 }

@@ -15,7 +15,7 @@ record PolicyHolder(String kind, String name) {
     static final String GROUP = "Group";
 
     PolicyHolder {
-        if (!kind.equals(USER) && !kind.equals(GROUP)) throw new HttpException(400, "policies are held by a User or a Group, got " + kind);
+        if (!kind.equals(USER) && !kind.equals(GROUP)) throw new HttpException(400, "kind must be User or Group, got " + kind);
     }
 
     /** The one that a form is about. */

@@ -45,14 +45,14 @@ final class PolicyPages {
 
     /** Where the document is written. */
     static Html editor(String document) {
-        return Html.of("<textarea name=\"document\" rows=\"16\" required spellcheck=\"false\" aria-label=\"Policy as JSON\">{}</textarea>",
+        return Html.of("<textarea name=\"document\" rows=\"16\" required spellcheck=\"false\" aria-label=\"Policy" + " JSON\">{}</textarea>",
                 document);
     }
 
     static Html nameField() {
         return Html.of("""
-                <input name="policy" required maxlength="128" pattern="[A-Za-z0-9_+=,.@\\-]+" placeholder="Name"
-                aria-label="Name of the policy" spellcheck="false">""");
+                <input name="policy" required maxlength="128" pattern="[A-Za-z0-9_+=,.@\\-]+" placeholder="Policy name"
+                aria-label="Policy name" spellcheck="false">""");
     }
 
     private static String link(String arn) {
@@ -65,17 +65,17 @@ final class PolicyPages {
         for (Part policy : page.members("Policies")) {
             String arn = policy.text("Arn");
             rows.add(Html.of("<tr><th scope=\"row\"><a href=\"{}\">{}</a><td>{}", link(arn), policy.text("PolicyName"),
-                    isBuiltIn(arn) ? Html.of("<span class=\"quiet\">built in</span>")
+                    isBuiltIn(arn) ? Html.of("<span class=\"quiet\">Built-in</span>")
                             : Amounts.time(Instant.parse(policy.text("UpdateDate")))));
         }
         String next = page.text("Marker");
         return visit.show("Policies", "s3.policy -list", Html.of("""
-                <nav class="path" aria-label="Above"><ol><li><a href="users">Users</a></ol></nav>
+                <nav class="path" aria-label="Breadcrumb"><ol><li><a href="users">Users</a></ol></nav>
                 {}{}
-                <section><h2>A new policy</h2><form method="post" action="policy-create" class="stack">{}{}
-                <p><button class="main">Check and store</button></p></form></section>
-                """, Table.of("Policies", List.of("Name", "Changed"), rows, "No policies yet."),
-                Table.more(PageLinks.to("policies", "after", next), "More policies").when(!next.isEmpty()), nameField(), editor(EXAMPLE)));
+                <section><h2>Create policy</h2><form method="post" action="policy-create" class="stack">{}{}
+                <p><button class="main">Save policy</button></p></form></section>
+                """, Table.of("Policies", List.of("Name", "Last modified"), rows, "No policies yet."),
+                Table.more(PageLinks.to("policies", "after", next), "Next page").when(!next.isEmpty()), nameField(), editor(EXAMPLE)));
     }
 
     private static boolean isBuiltIn(String arn) {
@@ -94,16 +94,16 @@ final class PolicyPages {
         }
         Html change = Html.of("""
                 <form method="post" action="policy-store" class="stack"><input type="hidden" name="arn" value="{}">{}
-                <p><button class="main">Check and store</button></p></form>
-                <details class="menu danger"><summary>Delete this policy</summary><form method="post" action="policy-delete" class="stack">
-                <input type="hidden" name="arn" value="{}"><p>It must be taken from everybody first.</p>
+                <p><button class="main">Save policy</button></p></form>
+                <details class="menu danger"><summary>Delete policy</summary><form method="post" action="policy-delete" class="stack">
+                <input type="hidden" name="arn" value="{}"><p>Detach the policy from all users and groups first.</p>
                 <button class="danger">Delete</button></form></details>
                 """, arn, editor(document), arn);
         return visit.show(policy.text("PolicyName"), Visit.command("s3.policy -get -name=", policy.text("PolicyName")), Html.of("""
-                <nav class="path" aria-label="Above"><ol><li><a href="users">Users</a><li><a href="policies">Policies</a></ol></nav>
-                <dl class="facts"><dt>ARN<dd><code>{}</code><dt>Given to<dd>{}</dl>
+                <nav class="path" aria-label="Breadcrumb"><ol><li><a href="users">Users</a><li><a href="policies">Policies</a></ol></nav>
+                <dl class="facts"><dt>ARN<dd><code>{}</code><dt>Attached to<dd>{}</dl>
                 {}
-                """, arn, holders.isEmpty() ? "nobody" : Html.join(holders),
+                """, arn, holders.isEmpty() ? "None" : Html.join(holders),
                 isBuiltIn(arn) ? Html.of("<pre tabindex=\"0\" aria-label=\"Policy\">{}</pre>", document) : change));
     }
 
@@ -120,13 +120,13 @@ final class PolicyPages {
         String document = visit.required("document");
         visit.changes("policy " + name + " created: " + document);
         String arn = iam.ask(visit, "CreatePolicy", "PolicyName", name, "PolicyDocument", document).text("Arn");
-        return visit.done("The policy is there. Give it to users or groups on their pages.", link(arn));
+        return visit.done("Policy created. Attach it from a user or group page.", link(arn));
     }
 
     private Response store(Visit visit) throws IOException {
         String arn = visit.required("arn");
         String document = visit.required("document");
-        visit.changes("policy " + arn + ": " + document);
+        visit.changes("policy " + arn + " updated: " + document);
         try {
             addVersion(visit, arn, document);
         } catch (HttpException refused) {
@@ -135,7 +135,7 @@ final class PolicyPages {
             deleteOldestVersion(visit, arn);
             addVersion(visit, arn, document);
         }
-        return visit.done("The policy counts from now on for all who have it.", link(arn));
+        return visit.done("Policy updated for all attached users and groups.", link(arn));
     }
 
     private void addVersion(Visit visit, String arn, String document) throws IOException {
@@ -157,6 +157,6 @@ final class PolicyPages {
             iam.ask(visit, "DeletePolicyVersion", "PolicyArn", arn, "VersionId", version.text("VersionId"));
         }
         iam.ask(visit, "DeletePolicy", "PolicyArn", arn);
-        return visit.done("The policy is deleted.", "policies");
+        return visit.done("Policy deleted.", "policies");
     }
 }

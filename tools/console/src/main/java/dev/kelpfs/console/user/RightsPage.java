@@ -11,10 +11,10 @@ import java.util.List;
 /** "What may this user do in this bucket?", with the statement that decides. */
 public final class RightsPage {
     private static final List<List<String>> QUESTIONS = List.of(
-            List.of("list the objects", "s3:ListBucket", ""), List.of("read objects", "s3:GetObject", "/*"),
-            List.of("write objects", "s3:PutObject", "/*"), List.of("delete objects", "s3:DeleteObject", "/*"),
-            List.of("read old versions", "s3:GetObjectVersion", "/*"), List.of("delete the bucket", "s3:DeleteBucket", ""),
-            List.of("change its policy", "s3:PutBucketPolicy", ""));
+            List.of("List objects", "s3:ListBucket", ""), List.of("Read objects", "s3:GetObject", "/*"),
+            List.of("Write objects", "s3:PutObject", "/*"), List.of("Delete objects", "s3:DeleteObject", "/*"),
+            List.of("Read previous versions", "s3:GetObjectVersion", "/*"), List.of("Delete bucket", "s3:DeleteBucket", ""),
+            List.of("Edit bucket policy", "s3:PutBucketPolicy", ""));
 
     private final Iam iam;
     private final BucketPolicies policies;
@@ -34,9 +34,10 @@ public final class RightsPage {
     Html of(Visit visit, String user) throws IOException {
         String bucket = visit.parameter("bucket");
         return Html.of("""
-                <section id="rights"><h2>What may {} do in a bucket?</h2>
+                <section id="rights"><h2>Policy simulator for {}</h2>
                 <form method="get" action="user#rights" class="line"><input type="hidden" name="name" value="{}">
-                <input name="bucket" value="{}" required placeholder="Bucket" aria-label="Bucket" spellcheck="false"><button>Ask</button>
+                <input name="bucket" value="{}" required placeholder="Bucket" aria-label="Bucket" spellcheck="false">
+                <button>Run simulation</button>
                 </form>{}</section>
                 """, user, user, bucket, bucket.isEmpty() ? Html.NONE : table(visit, user, bucket));
     }
@@ -51,9 +52,9 @@ public final class RightsPage {
             boolean isAllowed = answer.text("EvalDecision").equals("allowed");
             String reason = answer.text("SourcePolicyId");
             rows.add(Html.of("<tr><th scope=\"row\">{}<td>{}<td class=\"quiet\">{}", question.getFirst(), Table.state(isAllowed ? "good"
-                    : "bad", isAllowed ? "yes" : "no"),
-                    reason.isEmpty() ? isAllowed ? "as its actions say" : "nothing allows it" : reason));
+                    : "bad", isAllowed ? "Decision" : "Denied"),
+                    reason.isEmpty() ? isAllowed ? "Allowed by the user's configured actions" : "Implicitly denied (no matching statement)" : reason));
         }
-        return Table.of("Rights", List.of("Action", "Allowed", "Because of"), rows, "");
+        return Table.of("Simulation results", List.of("Action", "Allowed", "Reason"), rows, "");
     }
 }

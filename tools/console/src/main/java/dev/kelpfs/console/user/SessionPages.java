@@ -39,20 +39,21 @@ public final class SessionPages {
     private Response list(Visit visit) throws IOException {
         List<ConsoleSession> all = visible(visit);
         List<Html> rows = all.stream().limit(MOST_ROWS).map(each -> row(each, each.id().equals(visit.session().id()))).toList();
-        return visit.show("Who is logged in", seesAll(visit.session()) ? "console.session.list" : "", Html.of("""
+        return visit.show("Active sessions", seesAll(visit.session()) ? "console.session.list" : "", Html.of("""
                 {}{}
-                <p class="quiet">A session ends after 12 hours, and after one without use. It also ends with its access key.</p>
-                """, Table.of("Sessions", List.of("User", "Last use", "From", "By", "Since", "-End"), rows, "Nobody."),
-                Html.of("<p>Shown are the {} used last, of {}.</p>", MOST_ROWS, Amounts.grouped(all.size())).when(all.size() > MOST_ROWS)));
+                <p class="quiet">Sessions expire after 12 hours, after 1 hour of inactivity,
+                or when their access key is revoked.</p>
+                """, Table.of("Sessions", List.of("User", "Last active", "Client", "Login method", "Started", "-Revoke"), rows, "No active sessions."),
+                Html.of("<p>Showing the {} most recently active of {} sessions.</p>", MOST_ROWS, Amounts.grouped(all.size())).when(all.size() > MOST_ROWS)));
     }
 
     private static Html row(ConsoleSession session, boolean isThis) {
         return Html.of("""
                 <tr><th scope="row">{}<td>{}<td>{} <span class="quiet">{}</span><td>{}<td>{}<td>{}
-                """, session.user(), isThis ? "this is you, now" : Amounts.time(session.used()), session.origin().address(),
+                """, session.user(), isThis ? "Current session" : Amounts.time(session.used()), session.origin().address(),
                 session.origin().browser(), session.way(), Amounts.time(session.started()), Html.of("""
                 <form method="post" action="session-end"><input type="hidden" name="id" value="{}"><button
-                class="danger" aria-label="End the session of {} from {}">End</button></form>
+                class="danger" aria-label="Revoke session for {} from {}">Revoke</button></form>
                 """, session.id(), session.user(), session.origin().address()).when(!isThis));
     }
 
@@ -60,9 +61,9 @@ public final class SessionPages {
         String id = visit.required("id");
         // Somebody else's looks as if it were not there.
         ConsoleSession ended = visible(visit).stream().filter(each -> each.id().equals(id)).findFirst()
-                .orElseThrow(() -> new HttpException(404, "this session has ended already"));
-        visit.changes("session of " + ended.user() + " from " + ended.origin().address() + " ended");
+                .orElseThrow(() -> new HttpException(404, "this session has already ended"));
+        visit.changes("session for " + ended.user() + " from " + ended.origin().address() + " revoked");
         sessions.end(id);
-        return visit.done("The session is ended.", PATH);
+        return visit.done("Session revoked.", PATH);
     }
 }

@@ -45,12 +45,12 @@ public final class UserPages {
 
     private static Map<String, String> roles() {
         Map<String, String> roles = new LinkedHashMap<>();
-        roles.put("writer", "reads and writes all buckets");
-        roles.put("reader", "reads all buckets");
-        roles.put("viewer", "reads all buckets, sees the cluster");
-        roles.put("operator", "reads and writes all buckets, repairs the cluster");
-        roles.put("administrator", "may do everything");
-        roles.put("none", "nothing yet");
+        roles.put("writer", "S3 read/write");
+        roles.put("reader", "S3 read-only");
+        roles.put("viewer", "Viewer (S3 read-only, view cluster)");
+        roles.put("operator", "Operator (S3 read/write, repair cluster)");
+        roles.put("administrator", "Administrator (full access)");
+        roles.put("none", "No permissions");
         return roles;
     }
 
@@ -91,19 +91,19 @@ public final class UserPages {
         }
         return visit.show("Users", "s3.user.list", Html.of("""
                 {}{}{}
-                <p><a href="groups">Groups</a> and <a href="policies">policies</a> give the same rights to many.
-                <a href="sessions">Who is logged in</a> to the console?</p>
+                <p>Use <a href="groups">groups</a> and <a href="policies">policies</a> to manage permissions for many users.
+                View <a href="sessions">active console sessions</a>.</p>
                 """, visit.session().mayAnywhere("iam:CreateUser") ? creation() : Html.NONE,
-                Table.of("Users", List.of("Name", "Since", "ARN for policies"), rows, "No users yet."),
-                Table.more(PageLinks.to("users", "after", next), "More users").when(!next.isEmpty())));
+                Table.of("Users", List.of("Name", "Created", "ARN"), rows, "No users yet."),
+                Table.more(PageLinks.to("users", "after", next), "Next page").when(!next.isEmpty())));
     }
 
     private static Html creation() {
         return Html.of("""
                 <form method="post" action="user-create" class="line"><input name="name" required maxlength="64"
                 pattern="[A-Za-z0-9_+=,.@\\-]+"
-                 placeholder="New user" aria-label="Name of a new user" spellcheck="false">
-                <label>who <select name="role">{}</select></label><button class="main">Create</button></form>
+                 placeholder="User name" aria-label="User name" spellcheck="false">
+                <label>Permissions <select name="role">{}</select></label><button class="main">Create user</button></form>
                 """, Html.join(ROLES.entrySet().stream().map(role -> Html.of("<option value=\"{}\">{}", role.getKey(), role.getValue()))));
     }
 
@@ -120,8 +120,8 @@ public final class UserPages {
     private Response create(Visit visit) throws IOException {
         String name = visit.required("name");
         String role = visit.required("role");
-        if (!ROLES.containsKey(role)) throw new HttpException(400, "there is no role " + role);
-        visit.changes("user " + name + " created, who " + ROLES.get(role));
+        if (!ROLES.containsKey(role)) throw new HttpException(400, "unknown role " + role);
+        visit.changes("user " + name + " created with permissions: " + ROLES.get(role));
         iam.ask(visit, "CreateUser", "UserName", name);
         switch (role) {
             case "writer" -> attach(visit, name, "AmazonS3FullAccess");
@@ -137,7 +137,7 @@ public final class UserPages {
             }
             default -> { }
         }
-        return visit.done("The user " + name + " is there. Make a key next.", link(name));
+        return visit.done("User " + name + " created. Next, create an access key.", link(name));
     }
 
     private void attach(Visit visit, String user, String policy) throws IOException {
@@ -163,20 +163,21 @@ public final class UserPages {
                 {}
                 {}
                 {}
-                """, Html.of("<nav class=\"path\" aria-label=\"Above\"><ol><li><a href=\"users\">Users</a></ol></nav>")
-                        .when(session.mayAnywhere("iam:ListUsers")), groups.isEmpty() ? "none" : Html.join(groups),
+                """, Html.of("<nav class=\"path\" aria-label=\"Breadcrumb\"><ol><li><a" + " href=\"users\">Users</a></ol></nav>")
+                        .when(session.mayAnywhere("iam:ListUsers")), groups.isEmpty() ? "None" : Html.join(groups),
                 new Html("<dt>Console<dd><a href=\"sessions\">Your sessions</a>").when(name.equals(own(session))), keys.of(visit, name),
                 policies.of(visit, new PolicyHolder(PolicyHolder.USER, name)),
                 session.mayAnywhere("iam:SimulatePrincipalPolicy") ? rights.of(visit, name) : Html.NONE, Html.of("""
-                <details class="menu danger"><summary>Delete this user</summary><form method="post" action="user-delete" class="stack">
+                <details class="menu danger"><summary>Delete user</summary><form method="post" action="user-delete" class="stack">
                 <input type="hidden" name="name" value="{}">
-                <p>Programs with the keys of {} stop working at once.</p><button class="danger">Delete {}</button></form></details>
+                <p>Applications using access keys for {} will lose access immediately.</p>
+                <button class="danger">Delete {}</button></form></details>
                 """, name, name, name).when(!name.equals(own(session)) && session.mayAnywhere("iam:DeleteUser"))));
     }
 
     private Response delete(Visit visit) throws IOException {
         String name = visit.required("name");
-        if (name.equals(own(visit.session()))) throw new HttpException(400, "you are " + name + "; another administrator can delete you");
+        if (name.equals(own(visit.session()))) throw new HttpException(400, "you cannot delete your own user (" + name + "); ask another administrator");
         visit.changes("user " + name + " deleted");
         // IAM deletes only users who have nothing any more.
         for (Part key : iam.ask(visit, "ListAccessKeys", "UserName", name).members("AccessKeyMetadata")) {
@@ -192,6 +193,6 @@ public final class UserPages {
             iam.ask(visit, "RemoveUserFromGroup", "UserName", name, "GroupName", group.text("GroupName"));
         }
         iam.ask(visit, "DeleteUser", "UserName", name);
-        return visit.done("The user " + name + " is deleted.", "users");
+        return visit.done("User " + name + " deleted.", "users");
     }
 }

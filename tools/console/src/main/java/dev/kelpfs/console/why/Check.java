@@ -22,7 +22,7 @@ public record Check(String question, Verdict verdict, String reason, String next
 
     /** What was found. */
     public enum Verdict {
-        GOOD("yes"), BAD("no"), UNKNOWN("cannot tell");
+        GOOD("pass"), BAD("fail"), UNKNOWN("unknown");
 
         private final String text;
 

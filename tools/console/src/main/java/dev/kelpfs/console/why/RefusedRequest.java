@@ -42,13 +42,12 @@ public record RefusedRequest(Instant time, String who, String what, EntryPath pa
                     key.isEmpty() ? bucket : EntryPath.parse(bucket + "/" + key), request.path("code").asString(""),
                     request.path("reason").asString("")));
         } catch (JacksonException | DateTimeException | IllegalArgumentException damaged) {
-            throw new IOException("what is kept of the request " + id + " cannot be read", damaged);
+            throw new IOException("cannot read the stored record of request " + id, damaged);
         }
     }
 
     /** Such as {@code PUT_OBJECT of /buckets/a/b by anna was refused: AccessDenied, no policy allows it}. */
     public String text() {
-        return what + " of " + path + (who.isEmpty() ? "" : " by " + who) + " was refused: " + code
-                + (reason.isEmpty() ? "" : ", " + reason);
+        return what + " on " + path + (who.isEmpty() ? "" : " by " + who) + " was rejected: " + code + (reason.isEmpty() ? "" : ", " + reason);
     }
 }

@@ -25,7 +25,7 @@ public final class WhyPage {
     }
 
     public Page page() {
-        return Page.of("why", "Why can I not write?", Right.READ, this::show);
+        return Page.of("why", "Write diagnostics", Right.READ, this::show);
     }
 
     /** A path as people write it: {@code pictures} is a bucket, what begins with a slash is a path. */
@@ -36,15 +36,15 @@ public final class WhyPage {
     private Response show(Visit visit) throws IOException {
         String where = visit.parameter("where");
         String user = visit.parameter("user");
-        return visit.show("Why can I not write?", "", Html.of("""
+        return visit.show("Write diagnostics", "", Html.of("""
                 <form method="get" action="why" class="line">
-                <input name="where" value="{}" required placeholder="Bucket, path like /buckets/a/b.txt, or request id"
-                aria-label="Bucket, path or id of a request" spellcheck="false">
-                <input name="user" value="{}" placeholder="User, if rights may be the reason" aria-label="User" spellcheck="false">
-                <button class="main">Find out</button></form>
+                <input name="where" value="{}" required placeholder="Bucket, path (e.g. /buckets/a/b.txt) or request ID"
+                aria-label="Bucket, path or request ID" spellcheck="false">
+                <input name="user" value="{}" placeholder="User (optional, to check permissions)" aria-label="User" spellcheck="false">
+                <button class="main">Run checks</button></form>
                 {}
                 """, where, user, where.isEmpty()
-                        ? Html.of("<p class=\"quiet\">Each thing that decides about a write is looked at, in its order.</p>")
+                        ? Html.of("<p class=\"quiet\">Find out why a write fails. Checks run in the same order as" + " for a real write.</p>")
                         : RefusedRequest.isId(where) ? ofRequest(visit.session(), where)
                         : findings(visit.session(), where, user)));
     }
@@ -52,9 +52,9 @@ public final class WhyPage {
     private Html ofRequest(LoginSession session, String id) throws IOException {
         Optional<RefusedRequest> refused = checks.refused(id);
         if (refused.isEmpty()) {
-            return Html.of("<p class=\"empty\">No refused change with this id is known. Each S3 gateway keeps them for an hour.</p>");
+            return Html.of("<p class=\"empty\">No rejected write request found with this ID. S3 gateways retain them for" + " one hour.</p>");
         }
-        return Html.of("<p class=\"problem\">{}</p><p>That was at {}. This is how it is now:</p>{}", refused.get().text(),
+        return Html.of("<p class=\"problem\">{}</p><p>Request time: {}. Current check results:</p>{}", refused.get().text(),
                 Amounts.time(refused.get().time()), findings(
                 session, checks.of(refused.get()), refused.get().path().toString(), refused.get().who()));
     }
@@ -73,9 +73,9 @@ public final class WhyPage {
                 <section class="health {}"><h2>{}</h2><p>{}</p>{}</section>
                 <ol class="checks">{}</ol>
                 {}
-                """, first.isPresent() ? "bad" : "good", first.map(check -> "Because " + check.reason())
-                        .orElse("Nothing speaks against it"),
-                first.map(Check::nextStep).orElse("A write to " + where + " works now."),
+                """, first.isPresent() ? "bad" : "good", first.map(check -> "Write blocked: " + check.reason())
+                        .orElse("All checks passed"),
+                first.map(Check::nextStep).orElse("Writes to " + where + " should succeed."),
                 first.flatMap(Check::remedy).map(remedy -> button(session, remedy)).orElse(Html.NONE),
                 Html.join(found.stream().map(check -> Html.of(
                         "<li class=\"{}\"><strong>{}</strong> <span class=\"state {}\">{}</span><br>{}", check.verdict().name()
@@ -98,7 +98,7 @@ public final class WhyPage {
     private static Html command(String where, String user) {
         String path = Visit.command("weed why -path=", where);
         String ofUser = user.isEmpty() ? "" : Visit.command(" -user=", user);
-        return Html.of("<p class=\"command\">The same in a terminal: <code>{}{}</code></p>", path, ofUser)
+        return Html.of("<p class=\"command\">Equivalent CLI command: <code>{}{}</code></p>", path, ofUser)
                 .when(!path.isEmpty() && user.isEmpty() == ofUser.isEmpty());
     }
 }

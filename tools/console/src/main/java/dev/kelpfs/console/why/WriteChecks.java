@@ -45,7 +45,7 @@ import java.util.function.Supplier;
 public final class WriteChecks {
     private static final EntryPath RULES = EntryPath.parse("/etc/seaweedfs/filer.conf");
 
-    private static final Remedy SERVERS = new Remedy.Open("See the servers", "servers");
+    private static final Remedy SERVERS = new Remedy.Open("View servers", "servers");
 
     /** The user that unsigned requests count as, if somebody has made it. */
     private static final String NOBODY = "anonymous";
@@ -72,9 +72,9 @@ public final class WriteChecks {
         Optional<Entry> entry = Optional.empty();
         if (bucket.isPresent()) {
             entry = files.find(files.buckets().child(bucket.get()));
-            checks.add(entry.isPresent() ? Check.good("Is the bucket there?", bucket.get() + " is there")
-                    : Check.bad("Is the bucket there?", "there is no bucket " + bucket.get(), "Create it, or correct the name")
-                    .with(new Remedy.Open("See the buckets", "buckets")));
+            checks.add(entry.isPresent() ? Check.good("Bucket exists", "bucket " + bucket.get() + " found")
+                    : Check.bad("Bucket exists", "bucket " + bucket.get() + " does not exist", "Create the bucket, or check the name")
+                    .with(new Remedy.Open("View buckets", "buckets")));
             if (entry.isEmpty()) return checks;
         }
         if (!user.isEmpty()) checks.addAll(rights(path, bucket, entry, user));
@@ -95,28 +95,28 @@ public final class WriteChecks {
         PolicyRequest unsigned = new PolicyRequest(List.of("*"), "s3:PutObject", "arn:aws:s3:::" + bucket.orElse("") + "/x",
                 name -> List.of());
         if (bucketPolicy(entry).filter(policy -> policy.decide(unsigned) == Decision.ALLOW).isEmpty()) {
-            checks.addFirst(Check.bad("Did it come with a key?", "it was not signed with an access key that is known",
-                    "Sign requests with a key, which Users has, or let everybody write by a policy of the bucket")
-                    .with(new Remedy.Open("See the users", "users")));
+            checks.addFirst(Check.bad("Request is authenticated", "the request was not signed with a valid access key",
+                    "Sign requests with an access key (see Users), or allow anonymous writes in the bucket" + " policy")
+                    .with(new Remedy.Open("View users", "users")));
         }
         return checks;
     }
 
     private static Check changeable(PathConf rule) {
-        String question = "Do the rules of the path allow changes?";
-        if (!rule.getReadOnly()) return Check.good(question, "no rule is read-only");
+        String question = "Path is writable";
+        if (!rule.getReadOnly()) return Check.good(question, "no read-only rule applies");
         String prefix = rule.getLocationPrefix();
         Check found = Check.bad(question, "the rule for " + prefix + " is read-only",
                 "fs.configure -locationPrefix=" + prefix + " -readOnly=false -apply");
-        return prefix.matches(JobPages.PATH) ? found.with(new Remedy.Run("Allow changes there", "writable-path", "path", prefix)) : found;
+        return prefix.matches(JobPages.PATH) ? found.with(new Remedy.Run("Make path writable", "writable-path", "path", prefix)) : found;
     }
 
     private static Remedy settings(String bucket) {
-        return new Remedy.Open("Settings of " + bucket, PageLinks.to("bucket", "name", bucket));
+        return new Remedy.Open("Bucket settings for " + bucket, PageLinks.to("bucket", "name", bucket));
     }
 
     private static Remedy rights(String user) {
-        return new Remedy.Open("Rights of " + user, PageLinks.to("user", "name", user));
+        return new Remedy.Open("Permissions for " + user, PageLinks.to("user", "name", user));
     }
 
     private Optional<String> bucket(EntryPath path) {
@@ -128,36 +128,35 @@ public final class WriteChecks {
     private List<Check> rights(EntryPath path, Optional<String> bucket, Optional<Entry> entry, String user) {
         Optional<Identity> found = identities.get().named(user);
         if (found.isEmpty()) {
-            return List.of(Check.bad("Is the user known?", "there is no user " + user + ", or it is disabled", "See Users")
-                    .with(new Remedy.Open("See the users", "users")));
+            return List.of(Check.bad("User exists", "user " + user + " does not exist or is disabled", "Check the Users page")
+                    .with(new Remedy.Open("View users", "users")));
         }
-        Check known = Check.good("Is the user known?", user + " is known and enabled");
+        Check known = Check.good("User exists", "user " + user + " exists and is enabled");
         if (bucket.isEmpty()) return List.of(known);
         String key = path.toString().substring(files.buckets().child(bucket.get()).toString().length()).replaceFirst("^/", "");
         Identity identity = found.get();
         PolicyRequest request = new PolicyRequest(identities.get().principals(identity, false), "s3:PutObject",
                 "arn:aws:s3:::" + bucket.get() + "/" + (key.isEmpty() ? "x" : key), name -> List.of());
-        String question = "Do the policies allow it?";
+        String question = "Policies allow the write";
         Optional<Policy.Reason> own = identity.explain(request);
         Optional<Policy.Reason> ofBucket = bucketPolicy(entry).flatMap(policy -> policy.explain(request));
         Optional<Policy.Reason> denial = List.of(own, ofBucket).stream().flatMap(Optional::stream)
                 .filter(reason -> reason.decision() == Decision.DENY).findFirst();
         if (denial.isPresent()) {
-            return List.of(known, Check.bad(question, "denied by " + denial.get(), "Change that statement")
+            return List.of(known, Check.bad(question, "explicitly denied by " + denial.get(), "Edit or remove that statement")
                     .with(denial.equals(own) ? rights(user) : settings(bucket.get())));
         }
         boolean isForeign = entry.isPresent() && identities.get().isForeign(identity, ObjectAttributes.owner(entry.get()));
         if (isForeign && ofBucket.isEmpty()) {
-            return List.of(known, Check.bad(question, "the bucket is of another account, and its policy does not let " + user + " write",
-                    "Allow s3:PutObject to " + identity.principal().arn() + " in the policy of the bucket")
+            return List.of(known, Check.bad(question, "the bucket belongs to another account, and its policy does not allow " + user + " to write",
+                    "Grant s3:PutObject to " + identity.principal().arn() + " in the bucket policy")
                             .with(settings(bucket.get())));
         }
         Optional<Policy.Reason> permit = isForeign ? own : own.or(() -> ofBucket);
         if (permit.isPresent()) return List.of(known, Check.good(question, "allowed by " + permit.get()));
-        if (identity.isAllowed(ActionKind.WRITE, bucket.get(), key)) return List.of(known, Check.good(question, "the actions of " + user
-                + " have Write"));
-        return List.of(known, Check.bad(question, "nothing allows " + user + " to write here",
-                "Give the user a policy that allows s3:PutObject on arn:aws:s3:::" + bucket.get() + "/*").with(rights(user)));
+        if (identity.isAllowed(ActionKind.WRITE, bucket.get(), key)) return List.of(known, Check.good(question, "user " + user + " has the Write action"));
+        return List.of(known, Check.bad(question, "no policy allows " + user + " to write here",
+                "Attach a policy that allows s3:PutObject on arn:aws:s3:::" + bucket.get() + "/*").with(rights(user)));
     }
 
     private static Optional<Policy> bucketPolicy(Optional<Entry> bucket) {
@@ -176,7 +175,7 @@ public final class WriteChecks {
             byte[] text = file.get().getContent().isEmpty() ? content.readAllBytes() : file.get().getContent().toByteArray();
             JsonFormat.parser().ignoringUnknownFields().merge(new String(text, UTF_8), rules);
         } catch (InvalidProtocolBufferException damaged) {
-            throw new IOException(RULES + " holds no rules: " + damaged.getMessage(), damaged);
+            throw new IOException("cannot parse the rules in " + RULES + ": " + damaged.getMessage(), damaged);
         }
         return rules.getLocationsList().stream().filter(rule -> path.toString().startsWith(rule.getLocationPrefix())
                         || (path + "/").equals(rule.getLocationPrefix()))
@@ -186,33 +185,32 @@ public final class WriteChecks {
     }
 
     private Check quota(Entry bucket) {
-        String question = "Is there room in the quota?";
-        if (bucket.getQuota() <= 0) return Check.good(question, "the bucket has none");
+        String question = "Bucket is within quota";
+        if (bucket.getQuota() <= 0) return Check.good(question, "no quota is set");
         long used;
         try {
             used = Sizes.ofCollection(ClusterTopology.ask(masters), bucket.getName());
         } catch (ServerCallException silent) {
-            return Check.unknown(question, "the masters do not say how large the bucket is: " + silent.getMessage());
+            return Check.unknown(question, "cannot get the bucket size from the masters: " + silent.getMessage());
         }
-        String of = Amounts.bytes(used) + " of " + Amounts.bytes(bucket.getQuota()) + " are used";
+        String of = Amounts.bytes(used) + " of " + Amounts.bytes(bucket.getQuota()) + " used";
         return used < bucket.getQuota() ? Check.good(question, of)
-                : Check.bad(question, of, "Delete objects, or s3.bucket.quota -name=" + bucket.getName() + " -sizeMB=… raises it")
+                : Check.bad(question, of, "Delete objects, or raise the quota with s3.bucket.quota -name=" + bucket.getName() + " -sizeMB=…")
                         .with(settings(bucket.getName()));
     }
 
     private Check place(String collection, PathConf rule) {
-        String question = "Is there a place for the data?";
+        String question = "A writable volume is available";
         AssignRequest request = AssignRequest.newBuilder().setCount(1).setCollection(collection).setReplication(rule.getReplication())
                 .setTtl(rule.getTtl()).setDiskType(rule.getDiskType()).setDataCenter(rule.getDataCenter()).setRack(rule.getRack()).build();
         try {
-            AssignResponse answer = masters.ask("place for data", MasterRpc.SHORT, stub -> stub.assign(request));
+            AssignResponse answer = masters.ask("volume assignment", MasterRpc.SHORT, stub -> stub.assign(request));
             if (answer.getError().isEmpty()) {
-                return Check.good(question, "volume " + answer.getFid().split(",")[0] + " on " + answer.getLocation().getUrl()
-                        + " takes it");
+                return Check.good(question, "assigned to volume " + answer.getFid().split(",")[0] + " on " + answer.getLocation().getUrl());
             }
-            return Check.bad(question, cause(answer.getError()), "See Servers and Volumes").with(SERVERS);
+            return Check.bad(question, cause(answer.getError()), "Check the Servers and Volumes pages").with(SERVERS);
         } catch (ServerCallException refused) {
-            return Check.bad(question, cause(String.valueOf(refused.getMessage())), "See Servers and Volumes").with(SERVERS);
+            return Check.bad(question, cause(String.valueOf(refused.getMessage())), "Check the Servers and Volumes pages").with(SERVERS);
         }
     }
 

@@ -59,7 +59,7 @@ public final class Job {
 
     /** The last thing that it said, such as why it failed. */
     public String lastLine() {
-        return text().lines().reduce("it printed nothing", (before, line) -> line);
+        return text().lines().reduce("no output", (before, line) -> line);
     }
 
     ByteArrayOutputStream output() {

@@ -62,28 +62,28 @@ public final class JobPages {
     private Response run(Visit visit) throws IOException {
         String name = visit.required("action");
         Action action = ACTIONS.get(name);
-        if (action == null || !visit.session().may(action.right)) throw new HttpException(403, "you may not do this: " + name);
+        if (action == null || !visit.session().may(action.right)) throw new HttpException(403, "access denied for action " + name);
         String command = action.command;
         for (Map.Entry<String, String> value : action.values.entrySet()) {
             String given = visit.required(value.getKey());
-            if (!given.matches(value.getValue())) throw new HttpException(400, value.getKey() + " is not valid: " + given);
+            if (!given.matches(value.getValue())) throw new HttpException(400, "invalid " + value.getKey() + ": " + given);
             command = command.replace("{" + value.getKey() + "}", given);
         }
         visit.changes("started " + command);
         jobs.start(command, visit.session().user());
-        return visit.done("Started: " + command, "repairs");
+        return visit.done("Job started: " + command, "repairs");
     }
 
     private Response list(Visit visit) {
         List<Job> all = jobs.all();
-        Html list = all.isEmpty() ? Html.of("<p class=\"empty\">Nothing was started here since the console runs.</p>")
+        Html list = all.isEmpty() ? Html.of("<p class=\"empty\">No jobs have been run since the console started.</p>")
                 : Html.join(all.stream().map(JobPages::job));
         return visit.show("Repairs", "cluster.repairs", Html.of("""
                 {}
-                <section><h2>Started here</h2><p>These go on when this page is closed.</p>{}{}</section>
+                <section><h2>Jobs</h2><p>Jobs keep running if you close this page.</p>{}{}</section>
                 """, repairs.apply(visit.session()),
-                Html.of("<div class=\"line\">{}{}{}</div>", button("repair", "Make missing copies now"),
-                        button("vacuum-all", "Free deleted space"), button("balance", "Balance the servers"))
+                Html.of("<div class=\"line\">{}{}{}</div>", button("repair", "Repair replicas now"),
+                        button("vacuum-all", "Vacuum all volumes"), button("balance", "Rebalance volumes"))
                         .when(visit.session().may(Right.REPAIR)), list));
     }
 
@@ -98,11 +98,11 @@ public final class JobPages {
     }
 
     private static Html job(Job job) {
-        Html state = job.result().map(result -> Table.state(result.isDone() ? "good" : "bad", result.isDone() ? "done" : "failed"))
-                .orElse(Table.state("fair", "running"));
+        Html state = job.result().map(result -> Table.state(result.isDone() ? "good" : "bad", result.isDone() ? "Succeeded" : "Failed"))
+                .orElse(Table.state("fair", "Running"));
         return Html.of("""
-                <section class="job"><h2><code>{}</code> {}</h2><p class="quiet">{}, by {}</p>
-                <pre tabindex="0" aria-label="Output of command {}">{}</pre></section>
+                <section class="job"><h2><code>{}</code> {}</h2><p class="quiet">Started {} by {}</p>
+                <pre tabindex="0" aria-label="Output of job {}">{}</pre></section>
                 """, job.command(), state, Amounts.time(job.started()), job.user(), job.number(), job.text());
     }
 }

@@ -55,7 +55,7 @@ public final class Jobs {
     /** Starts a command. @param command with its flags, whose values have been checked @throws HttpException 503 if too many run */
     public synchronized Job start(String command, String user) {
         if (jobs.stream().filter(job -> job.result().isEmpty()).count() >= MOST_RUNNING) {
-            throw new HttpException(503, MOST_RUNNING + " commands are running; start this one when one of them has ended");
+            throw new HttpException(503, MOST_RUNNING + " jobs are already running; try again when one has finished");
         }
         Job job = new Job(++last, command, user, environment.clock().instant());
         jobs.addFirst(job);
@@ -77,7 +77,7 @@ public final class Jobs {
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
-        if (job.result().isEmpty()) throw new HttpException(503, "this takes longer than usual; Repairs shows how it ends");
+        if (job.result().isEmpty()) throw new HttpException(503, "this is taking longer than usual; check the Repairs page for the result");
         if (!job.result().get().isDone()) throw new HttpException(409, job.lastLine());
     }
 
@@ -86,13 +86,13 @@ public final class Jobs {
         try (PrintStream out = new PrintStream(job.output(), true, UTF_8)) {
             ShellContext context = new ShellContext(
                     new ByteArrayInputStream(("lock; " + job.command() + "; unlock\n").getBytes(UTF_8)), out, out, false, Path.of(""),
-                    "console, for " + job.user(), environment.ticker(), Sleeper.sleeping(),
+                    "console (user " + job.user() + ")", environment.ticker(), Sleeper.sleeping(),
                     new ProgressScreen(out, () -> false, environment.ticker()), environment.random(), environment.clock());
             isDone = new Shell(options, context, channels).run();
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         } catch (IOException unreadable) {
-            throw new IllegalStateException("the input is in memory", unreadable);
+            throw new IllegalStateException("unexpected I/O error on in-memory input", unreadable);
         } finally {
             job.end(isDone, environment.clock().instant());
             ended.accept(job);

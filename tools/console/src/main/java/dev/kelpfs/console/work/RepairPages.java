@@ -61,7 +61,7 @@ public final class RepairPages {
                 command += "=" + speed;
                 request.setBytesPerSecond(speed << MEBI_SHIFT);
             }
-            default -> throw new HttpException(400, "nothing of repairs is changed by " + change);
+            default -> throw new HttpException(400, "unknown repair action: " + change);
         }
         visit.changes(command);
         try {
@@ -77,6 +77,6 @@ public final class RepairPages {
     private static long number(Visit visit, String field, long most) throws IOException {
         String text = visit.required(field);
         if (text.matches("[0-9]{1,10}") && Long.parseLong(text) <= most) return Long.parseLong(text);
-        throw new HttpException(400, field + " is a number of at most " + most + ", got " + text);
+        throw new HttpException(400, field + " must be a number no greater than " + most + ", got " + text);
     }
 }

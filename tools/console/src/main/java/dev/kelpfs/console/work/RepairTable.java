@@ -21,19 +21,19 @@ final class RepairTable {
         List<RepairRow> repairs = health.repairs().stream().flatMap(kind -> kind.getRepairsList().stream()).map(RepairRow::of).toList();
         List<Html> rows = new ArrayList<>();
         for (AutomaticRepair kind : health.repairs()) {
-            kind.getStuckList().forEach(text -> rows.add(Html.of("<tr><td>{}<td>{}<td><td>", Table.state("bad", "needs you"), text)));
+            kind.getStuckList().forEach(text -> rows.add(Html.of("<tr><td>{}<td>{}<td><td>", Table.state("bad", "Action required"), text)));
         }
         for (String state : List.of("running", "waiting", "postponed", "failed", "cancelled", "done")) {
             repairs.stream().filter(repair -> repair.state().equals(state)).forEach(repair -> rows.add(row(repair, mayRepair)));
         }
         Html held = Html.join(health.repairs().stream().filter(kind -> !kind.getPaused().isEmpty()).map(kind -> Html.of(
-                "<p class=\"problem\">{} are not repaired now: {}.</p>", kind.getWhat(), kind.getPaused())));
+                "<p class=\"problem\">{} are not being repaired: {}.</p>", kind.getWhat(), kind.getPaused())));
         return Html.of("""
-                <section><h2>By the masters themselves</h2>
-                <p>A server that is down is waited for. Then its copies are made elsewhere.{}</p>
+                <section><h2>Automatic repairs</h2>
+                <p>If a server stays down past the grace period, its replicas are rebuilt on other servers.{}</p>
                 {}{}{}</section>
-                """, left(health, repairs), held, controls(health).when(mayRepair), Table.of("Repairs of the masters",
-                        List.of("State", "What", "Copied", "-Actions"), rows, "Nothing needs to be repaired."));
+                """, left(health, repairs), held, controls(health).when(mayRepair), Table.of("Automatic repairs",
+                        List.of("Status", "Description", "Progress", "-Actions"), rows, "No repairs needed."));
     }
 
     /** How much there is to do, and how long that takes at the present speed. */
@@ -43,8 +43,8 @@ final class RepairTable {
         long bytes = health.repairs().stream().mapToLong(AutomaticRepair::getWaitingBytes).sum()
                 + repairs.stream().filter(repair -> repair.state().equals("running")).mapToLong(each -> each.bytes() - each.copied()).sum();
         long speed = repairs.stream().mapToLong(RepairRow::bytesPerSecond).sum();
-        return Html.of(" {}{}.", Amounts.count(waiting, "more repair") + (waiting == 1 ? " waits" : " wait"), speed == 0 ? ""
-                : ": about " + Amounts.span(Duration.ofSeconds(bytes / speed)) + " for all at the present speed");
+        return Html.of(" {}{}.", Amounts.count(waiting, "more repair") + (waiting == 1 ? " pending" : " pending"), speed == 0 ? ""
+                : "; about " + Amounts.span(Duration.ofSeconds(bytes / speed)) + " remaining at the current rate");
     }
 
     private static Html controls(Health health) {
@@ -52,32 +52,32 @@ final class RepairTable {
         return Html.of("""
                 <div class="line">{}
                 <form method="post" action="repairs-change" class="line tight">
-                <label>MiB a second for each copy (0: that of <code>-repairMBps</code>)
+                <label>Rate limit per repair, MiB/s (0 uses <code>-repairMBps</code>)
                 <input type="number" name="speed" min="0" max="1048576" value="{}"
-                title="0 is the limit of the masters, -repairMBps"></label>
-                <button name="change" value="MBps">Limit</button></form></div>
-                """, button(isPaused ? "resume" : "pause", isPaused ? "Let repairs go on" : "Pause all repairs", 0),
+                title="0 uses the -repairMBps setting on the masters"></label>
+                <button name="change" value="MBps">Set limit</button></form></div>
+                """, button(isPaused ? "resume" : "pause", isPaused ? "Resume repairs" : "Pause repairs", 0),
                 health.instructions().getBytesPerSecond() >> MEBI_SHIFT);
     }
 
     private static Html row(RepairRow repair, boolean mayRepair) {
         Html time = repair.time().isEmpty() ? Html.NONE : Html.of(" {}", Amounts.time(Instant.parse(repair.time())));
         Html state = switch (repair.state()) {
-            case "running" -> Table.state("fair", "running");
-            case "waiting" -> Table.state("fair", repair.first() ? "next" : "waits");
-            case "postponed" -> Table.state("fair", "not before");
-            case "done" -> Table.state("good", "done");
-            case "cancelled" -> Table.state("fair", "broken off");
+            case "running" -> Table.state("fair", "Running");
+            case "waiting" -> Table.state("fair", repair.first() ? "Next in queue" : "Pending");
+            case "postponed" -> Table.state("fair", "Postponed until");
+            case "done" -> Table.state("good", "Completed");
+            case "cancelled" -> Table.state("fair", "Canceled");
             default -> Table.state("bad", repair.state());
         };
         Html actions = switch (repair.state()) {
-            case "running" -> button("cancel", "Break it off", repair.volume());
-            case "waiting" -> button("first", "Do it first", repair.volume()).plus(button("cancel", "Not within an hour", repair.volume()));
-            case "postponed" -> button("first", "Do it first", repair.volume());
+            case "running" -> button("cancel", "Cancel", repair.volume());
+            case "waiting" -> button("first", "Prioritize", repair.volume()).plus(button("cancel", "Postpone 1 hour", repair.volume()));
+            case "postponed" -> button("first", "Prioritize", repair.volume());
             default -> Html.NONE;
         };
         return Html.of("<tr><td>{}{}<td>{}<td>{}<td>{}", state, time, repair.text(), copied(repair),
-                Html.of("<details class=\"menu\"><summary>Change</summary>{}</details>", actions)
+                Html.of("<details class=\"menu\"><summary>Actions</summary>{}</details>", actions)
                         .when(mayRepair && !actions.equals(Html.NONE)));
     }
 
@@ -88,8 +88,8 @@ final class RepairTable {
                 <meter min="0" max="{}" value="{}" aria-label="{} copied"></meter> <span class="whole">{} of {}{}{}</span>
                 """, repair.bytes(), repair.copied(), Amounts.bytes(repair.copied()), Amounts.bytes(repair.copied()),
                 Amounts.bytes(repair.bytes()),
-                repair.bytesPerSecond() == 0 ? "" : ", " + Amounts.bytes(repair.bytesPerSecond()) + " a second",
-                repair.secondsLeft() == 0 ? "" : ", " + Amounts.span(Duration.ofSeconds(repair.secondsLeft())) + " left");
+                repair.bytesPerSecond() == 0 ? "" : ", " + Amounts.bytes(repair.bytesPerSecond()) + "/s",
+                repair.secondsLeft() == 0 ? "" : ", " + Amounts.span(Duration.ofSeconds(repair.secondsLeft())) + " remaining");
     }
 
     private static Html button(String change, String text, long volume) {

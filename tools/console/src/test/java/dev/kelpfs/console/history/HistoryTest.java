@@ -56,7 +56,7 @@ class HistoryTest {
         byte[] damaged = before.bytes();
         damaged[40] ^= 1;
         assertThatThrownBy(() -> new History().read(damaged)).hasMessageContaining("checksum");
-        assertThatThrownBy(() -> new History().read(new byte[] {1, 2, 3})).hasMessageContaining("too early");
+        assertThatThrownBy(() -> new History().read(new byte[] {1, 2, 3})).hasMessageContaining("truncated");
     }
 
     @Test
@@ -66,7 +66,7 @@ class HistoryTest {
             assertThat(growth.bytesADay()).isEqualTo(50);
             assertThat(growth.untilFull()).isEqualTo(Duration.ofDays(18));
         });
-        assertThat(FillRate.of(rows.reversed())).as("nothing is taken").isEmpty();
+        assertThat(FillRate.of(rows.reversed())).as("usage is not growing").isEmpty();
         assertThat(FillRate.of(rows.subList(0, 1))).isEmpty();
     }
 

@@ -65,13 +65,13 @@ class SessionFilesTest {
 
         @Override
         public Optional<Entry> find(EntryPath path) throws IOException {
-            if (isAway) throw new IOException("no filer answers");
+            if (isAway) throw new IOException("no filer is available");
             return Optional.ofNullable(entries.get(path));
         }
 
         @Override
         public <T> T change(Collection<EntryPath> paths, Step<T> step) throws IOException {
-            if (isAway) throw new IOException("no filer answers");
+            if (isAway) throw new IOException("no filer is available");
             return step.run(new Changes() {
                 @Override
                 public Optional<Entry> find(EntryPath path) {

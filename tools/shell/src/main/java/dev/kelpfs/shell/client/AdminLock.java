@@ -94,8 +94,7 @@ public final class AdminLock implements AutoCloseable {
 
     /** Why a command stops that has lost the lock, and what to do. */
     public synchronized String lossMessage() {
-        return "the lock is lost, as it was not renewed in time" + (problem.isEmpty() ? "" : " (" + problem + ")")
-                + " and somebody else may have had it; run lock and repeat the command";
+        return "the admin lock was lost: it was not renewed in time" + (problem.isEmpty() ? "" : " (" + problem + ")") + " and another client may have acquired it; run lock and retry the command";
     }
 
     /**
@@ -148,19 +147,19 @@ public final class AdminLock implements AutoCloseable {
                 if (refused.code() == Status.Code.UNAVAILABLE) throw refused;
                 String holder = holder().orElse("");
                 if (holder.isEmpty() && refused.code() != Status.Code.UNKNOWN) throw refused;
-                if (!holder.equals(lastTold) && !holder.isEmpty()) tell.accept("the lock is held by " + holder + "; waiting");
+                if (!holder.equals(lastTold) && !holder.isEmpty()) tell.accept("waiting for the lock, currently held by " + holder);
                 lastTold = holder.isEmpty() ? lastTold : holder;
                 pause.of(RETRY_AFTER);
             }
         }
-        if (!lastTold.isEmpty()) tell.accept("the lock is acquired");
+        if (!lastTold.isEmpty()) tell.accept("lock acquired");
         startRenewing();
     }
 
     /** The holder of the lock, as the master knows it. */
     public Optional<String> holder() throws ServerCallException {
         GetAdminLockStatusRequest question = GetAdminLockStatusRequest.newBuilder().setLockName(NAME).build();
-        GetAdminLockStatusResponse status = masters.ask("lock status", MasterRpc.SHORT, stub -> stub.getAdminLockStatus(question));
+        GetAdminLockStatusResponse status = masters.ask("lock status request", MasterRpc.SHORT, stub -> stub.getAdminLockStatus(question));
         if (!status.getIsLocked()) return Optional.empty();
         return Optional.of(status.getClientName() + (status.getMessage().isEmpty() ? "" : " (" + status.getMessage() + ")"));
     }
@@ -176,7 +175,7 @@ public final class AdminLock implements AutoCloseable {
         LeaseAdminTokenRequest asked = request.build();
         LeaseAdminTokenResponse given = retryElsewhere
                 ? masters.ask("lock", CALL_TIMEOUT, stub -> stub.leaseAdminToken(asked))
-                : masters.askOnce("renewing the lock", CALL_TIMEOUT, stub -> stub.leaseAdminToken(asked));
+                : masters.askOnce("lock renewal", CALL_TIMEOUT, stub -> stub.leaseAdminToken(asked));
         return new Lease(given.getToken(), given.getLockTsNs(), askedNanos);
     }
 

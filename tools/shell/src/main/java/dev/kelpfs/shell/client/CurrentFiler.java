@@ -68,7 +68,7 @@ public final class CurrentFiler implements AutoCloseable {
      * @param remembered what {@link MasterRpc#filers} returned; masters that remember none are asked who is connected
      */
     public List<ServerAddress> others(List<KnownNames> remembered) throws ServerCallException {
-        GetFilerConfigurationResponse own = filers.ask("configuration", address(), MasterRpc.SHORT,
+        GetFilerConfigurationResponse own = filers.ask("configuration request", address(), MasterRpc.SHORT,
                 stub -> stub.getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance()));
         if (!remembered.isEmpty()) {
             // Those of SeaweedFS do not tell their stores. They follow each other in a group, and no filer of Kelp need have their names.
@@ -84,14 +84,14 @@ public final class CurrentFiler implements AutoCloseable {
 
     private List<ServerAddress> ofGroup(String wanted) throws ServerCallException {
         ListClusterNodesRequest request = ListClusterNodesRequest.newBuilder().setClientType("filer").setFilerGroup(wanted).build();
-        return masters.ask("list of filers", MasterRpc.SHORT, stub -> stub.listClusterNodes(request)).getClusterNodesList().stream()
+        return masters.ask("listing filers", MasterRpc.SHORT, stub -> stub.listClusterNodes(request)).getClusterNodesList().stream()
                 .map(node -> ServerAddress.parse(node.getAddress())).toList();
     }
 
     /** The client would wait for a minute, as some requests take long. */
     private void requireNotSilent(ServerAddress filer) throws ServerCallException {
         try {
-            filers.ask("configuration", filer, MasterRpc.SHORT,
+            filers.ask("configuration request", filer, MasterRpc.SHORT,
                     stub -> stub.getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance()));
         } catch (ServerCallException failed) {
             // One that is starting refuses connections. The client tries again for a while.
@@ -108,9 +108,7 @@ public final class CurrentFiler implements AutoCloseable {
     private ServerAddress known() throws ServerCallException {
         return ofGroup(group).stream().findFirst()
                 .orElseThrow(() -> new ServerCallException(
-                        "the masters know no filer" + (group.isEmpty() ? "" : " of group " + group)
-                                + "; start one (weed filer), or name it with weed shell -filer=host:port"
-                                + (group.isEmpty() ? ", or its group with -filerGroup" : ""),
+                        "no filer" + (group.isEmpty() ? "" : " in group " + group) + " is registered with the masters; start one (weed filer), or specify it with weed" + " shell -filer=host:port" + (group.isEmpty() ? ", or its group with -filerGroup" : ""),
                         Status.Code.NOT_FOUND, null));
     }
 

@@ -64,7 +64,7 @@ public final class MasterRpc {
 
     /** The current leader. */
     public ServerAddress leader() throws ServerCallException {
-        ask("who leads", SHORT, MasterRpc::configuration);
+        ask("leader lookup", SHORT, MasterRpc::configuration);
         ServerAddress found = leader;
         if (found == null) throw noLeader(null);
         return found;
@@ -129,7 +129,7 @@ public final class MasterRpc {
                     .withDeadlineAfter(QUESTION.toMillis(), TimeUnit.MILLISECONDS).health(HealthRequest.getDefaultInstance()));
         } catch (StatusRuntimeException failed) {
             if (failed.getStatus().getCode() == Status.Code.UNIMPLEMENTED) return Optional.empty();
-            throw ServerCallException.of("health", "master " + master, failed);
+            throw ServerCallException.of("health check", "master " + master, failed);
         }
     }
 
@@ -180,7 +180,7 @@ public final class MasterRpc {
             return MastersGrpc.newBlockingStub(channels.to(master)).withDeadlineAfter(CHANGE.toMillis(), TimeUnit.MILLISECONDS)
                     .changeRepairs(request).getResult();
         } catch (StatusRuntimeException failed) {
-            throw ServerCallException.of("change of the repairs", "master " + master, failed);
+            throw ServerCallException.of("changing the repair settings", "master " + master, failed);
         }
     }
 
@@ -192,7 +192,7 @@ public final class MasterRpc {
                     .forgetServer(request)
                     .getVolumes();
         } catch (StatusRuntimeException failed) {
-            throw ServerCallException.of("forget " + request.getServer(), "master " + master, failed);
+            throw ServerCallException.of("removing " + request.getServer(), "master " + master, failed);
         }
     }
 
@@ -221,7 +221,7 @@ public final class MasterRpc {
             } catch (StatusRuntimeException failed) {
                 Status.Code code = failed.getStatus().getCode();
                 boolean isRefused = code == Status.Code.UNAUTHENTICATED || code == Status.Code.PERMISSION_DENIED;
-                if (isRefused) throw ServerCallException.of("asking who leads", "master " + master, failed);
+                if (isRefused) throw ServerCallException.of("leader lookup", "master " + master, failed);
             } catch (IllegalArgumentException next) {
                 // The other masters may know the leader.
             }
@@ -230,9 +230,8 @@ public final class MasterRpc {
     }
 
     private ServerCallException noLeader(@Nullable StatusRuntimeException last) {
-        String reason = last == null ? "" : ", the last one said: " + GrpcStatusText.of(last.getStatus());
-        return new ServerCallException("no master of " + known + " leads or names a leader" + reason
-                + "; check that the masters run, and -master", Status.Code.UNAVAILABLE, last);
+        String reason = last == null ? "" : " (last error: " + GrpcStatusText.of(last.getStatus()) + ")";
+        return new ServerCallException("no leader found among masters " + known + reason + "; check that the masters are running and that -master is correct", Status.Code.UNAVAILABLE, last);
     }
 
     private void sleep() throws ServerCallException {

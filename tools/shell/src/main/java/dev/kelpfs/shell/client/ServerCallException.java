@@ -20,12 +20,12 @@ public final class ServerCallException extends Exception {
     public static ServerCallException of(String what, String who, StatusRuntimeException failed) {
         Status status = failed.getStatus();
         String said = switch (status.getCode()) {
-            case UNAVAILABLE -> "it does not answer (" + GrpcStatusText.of(status) + "); check that it runs and can be reached";
-            case DEADLINE_EXCEEDED -> "no answer came in time";
-            case UNIMPLEMENTED -> "this server does not know the call";
+            case UNAVAILABLE -> "server unreachable (" + GrpcStatusText.of(status) + "); check that it is running and reachable";
+            case DEADLINE_EXCEEDED -> "request timed out";
+            case UNIMPLEMENTED -> "the server does not support this call";
             default -> description(status);
         };
-        return new ServerCallException(what + " at " + who + ": " + said, status.getCode(), failed);
+        return new ServerCallException(what + " failed on " + who + ": " + said, status.getCode(), failed);
     }
 
     private static String description(Status status) {

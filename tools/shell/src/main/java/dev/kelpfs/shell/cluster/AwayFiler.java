@@ -39,7 +39,6 @@ public record AwayFiler(String filer, String group, boolean isReplaced, String s
 
     @Override
     public String toString() {
-        return "filer " + filer + (group.isEmpty() ? "" : " of group " + group) + (isReplaced ? " with the names of its former store" : "")
-                + " is away" + (since.isEmpty() ? "" : " since " + since);
+        return "filer " + filer + (group.isEmpty() ? "" : " in group " + group) + (isReplaced ? " (previous metadata store)" : "") + " is offline" + (since.isEmpty() ? "" : " (since " + since + ")");
     }
 }

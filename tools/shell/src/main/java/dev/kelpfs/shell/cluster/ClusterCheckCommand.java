@@ -42,16 +42,16 @@ public final class ClusterCheckCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "show the problems of the cluster, and check the connections between its servers";
+        return "check cluster health and connectivity between servers";
     }
 
     @Override
     public String description() {
         return """
-                Names what is wrong and what to do: volume servers that are down or whose volumes are not written, filers that are
-                down, masters that do not answer, are far behind or wait for something, volumes whose copies contradict each other,
-                and no room for volumes at all. Then has every master, volume server and filer ping the others, as far as they talk
-                to each other, and shows the time that it took and how far their clocks are apart. Fails if anything is wrong.""";
+                Reports problems and how to fix them: volume servers that are down or excluded from writes, offline filers,
+                masters that are unreachable, lagging or blocked, volumes with conflicting replicas, and a lack of volume
+                slots. Then has each master, volume server and filer ping the servers that it talks to, and shows the
+                round-trip time and clock skew. Fails if any problem is found.""";
     }
 
     @Override
@@ -114,13 +114,13 @@ public final class ClusterCheckCommand implements ShellCommand {
     /** Problems with free slots for volumes. Pure. */
     public static List<String> problems(ClusterTopology topology, boolean hasFilers) {
         List<String> problems = new ArrayList<>();
-        if (topology.usage().isEmpty()) problems.add("no disk is known: no volume server is connected");
+        if (topology.usage().isEmpty()) problems.add("no disks found: no volume servers are connected");
         topology.usage().stream()
                 .filter(disk -> disk.maxVolumes() == 0)
-                .forEach(disk -> problems.add("disks of type " + disk.type() + " take no volumes: their maximum is 0; see -max"));
+                .forEach(disk -> problems.add("disks of type " + disk.type() + " have no volume slots (the maximum is 0); see -max"));
         boolean logDisks = topology.usage().stream().anyMatch(disk -> disk.type().equals(LOG_DISKS) && disk.maxVolumes() > 0);
         if (hasFilers && !logDisks) {
-            problems.add("filers write their logs to disks of type " + LOG_DISKS + ", and there is no room on any");
+            problems.add("no volume slots on " + LOG_DISKS + " disks, which filers need for their logs");
         }
         return problems;
     }

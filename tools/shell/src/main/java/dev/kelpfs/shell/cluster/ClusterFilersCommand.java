@@ -16,9 +16,8 @@ import java.util.List;
 /** {@code cluster.filers}, which SeaweedFS does not have. */
 public final class ClusterFilersCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("compare", "", "compare the names of all filers below this directory"),
-            Flag.text("forget", "", "this filer, by address or signature, does not come back: nothing waits for it, and it is not let in"
-                    + " again with its old names"), CommandRun.FORM));
+            Flag.text("compare", "", "compare the metadata of all filers under this directory"),
+            Flag.text("forget", "", "evict this filer, by address or signature: other filers stop waiting for it, and it cannot" + " rejoin with stale metadata"), CommandRun.FORM));
     private static final int MOST_DIFFERENCES = 100;
     private static final long MILLIS_PER_SECOND = 1000;
     /** A filer that is in step says so every second. */
@@ -41,15 +40,15 @@ public final class ClusterFilersCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "show how far filers have followed each other, and compare their names";
+        return "show replication lag between filers and compare their metadata";
     }
 
     @Override
     public String description() {
         return """
-                Filers with stores of their own follow each other's changes. The command fails if one is more than three seconds behind,
-                or if -compare finds a difference. Changes that are made during a comparison can be differences.
-                The data of deleted files stays until all filers have heard of their deletion; -forget names one that does not come back.
+                Filers with separate metadata stores replicate each other's changes. Fails if a filer lags by more than
+                3 seconds, or if -compare finds a difference. Concurrent changes may show up as differences.
+                A deleted file's data is kept until all filers have seen the deletion; use -forget to evict a lost filer.
                 Example: cluster.filers -compare=/""";
     }
 
@@ -83,19 +82,19 @@ public final class ClusterFilersCommand implements ShellCommand {
         if (json) run.json(new Filers(filers, compared));
         else print(run, filers, compared);
         if (filers.stream().anyMatch(filer -> !filer.error().isEmpty() || filer.follows().stream().anyMatch(each -> !isInStep(each)))) {
-            throw new CommandException("not all filers have the changes of the others");
+            throw new CommandException("not all filers are in sync");
         }
-        if (compared.stream().anyMatch(pair -> !pair.differences().isEmpty())) throw new CommandException("the names differ");
+        if (compared.stream().anyMatch(pair -> !pair.differences().isEmpty())) throw new CommandException("the filers' metadata differs");
     }
 
     private static void forget(CommandRun run, FilerReplication replication, List<Filer> filers, String forgotten)
             throws CommandException, ServerCallException {
-        if (filers.isEmpty()) throw new CommandException("no filer answers that could forget " + forgotten);
+        if (filers.isEmpty()) throw new CommandException("cannot evict " + forgotten + ": no filer is available");
         boolean isKnown = false;
         for (Filer filer : filers) {
             try {
                 replication.forget(ServerAddress.parse(filer.address()), forgotten);
-                run.out().println(filer.address() + " has forgotten filer " + forgotten);
+                run.out().println(filer.address() + " evicted filer " + forgotten);
                 isKnown = true;
             } catch (ServerCallException refused) {
                 // One that came later never knew it, and an earlier try may have reached only some.
@@ -110,7 +109,7 @@ public final class ClusterFilersCommand implements ShellCommand {
             // Those of SeaweedFS remember none.
             if (unknown.code() != Status.Code.FAILED_PRECONDITION && unknown.code() != Status.Code.UNIMPLEMENTED) throw unknown;
         }
-        if (!isKnown) throw new CommandException("no filer knows filer " + forgotten + "; it may be forgotten already");
+        if (!isKnown) throw new CommandException("unknown filer " + forgotten + "; it may already have been evicted");
     }
 
     private static Filer ask(FilerReplication replication, String address) {
@@ -132,10 +131,10 @@ public final class ClusterFilersCommand implements ShellCommand {
     private static void print(CommandRun run, List<Filer> filers, List<Compared> compared) {
         for (Filer filer : filers) {
             run.out().println(filer.address() + (filer.error().isEmpty() ? "" : ": " + filer.error()));
-            for (Following other : filer.follows()) run.out().println("  follows " + other.filer() + ": " + state(other));
+            for (Following other : filer.follows()) run.out().println("  replicating from " + other.filer() + ": " + state(other));
         }
         for (Compared pair : compared) {
-            run.out().println(pair.filer() + " and " + pair.other() + (pair.differences().isEmpty() ? " are equal" : " differ:"));
+            run.out().println(pair.filer() + " and " + pair.other() + (pair.differences().isEmpty() ? " are identical" : " differ:"));
             for (Difference each : pair.differences()) {
                 run.out().println("  " + each.directory() + ": " + entries(each.entries()) + ", " + entries(each.otherEntries()));
             }
@@ -143,12 +142,12 @@ public final class ClusterFilersCommand implements ShellCommand {
     }
 
     private static String state(Following other) {
-        String state = isInStep(other) ? "in step" : other.behindMillis() < 0 ? "has not got all its names yet"
+        String state = isInStep(other) ? "in sync" : other.behindMillis() < 0 ? "initial sync in progress"
                 : other.behindMillis() / MILLIS_PER_SECOND + " s behind";
         return state + ", " + other.applied() + " changes applied" + (other.problem().isEmpty() ? "" : "; " + other.problem());
     }
 
     private static String entries(long count) {
-        return count < 0 ? "no directory" : count + " entries";
+        return count < 0 ? "directory missing" : count + " entries";
     }
 }

@@ -11,10 +11,10 @@ import java.util.List;
 /** {@code cluster.forget}, which SeaweedFS does not have: its masters do not remember servers that are down. */
 public final class ClusterForgetCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("node", "", "the volume server, host:port, as cluster.ps names it"),
-            Flag.text("filer", "", "instead a filer, host:port, as cluster.ps names it"),
-            Flag.toggle("force", false, "even if it responds, or has the only replica of some volumes"),
-            Flag.toggle("missing", false, "only the volumes that it runs without; it may be connected")));
+            Flag.text("node", "", "volume server to remove, as host:port shown by cluster.ps"),
+            Flag.text("filer", "", "filer to remove instead, as host:port shown by cluster.ps"),
+            Flag.toggle("force", false, "remove it even if it responds or holds the only replica of a volume"),
+            Flag.toggle("missing", false, "remove only the server's missing volumes; the server may be online")));
 
     @Override
     public String name() {
@@ -23,18 +23,18 @@ public final class ClusterForgetCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "remove a volume server or a filer that will not come back";
+        return "permanently remove a volume server or filer from the cluster";
     }
 
     @Override
     public String description() {
         return """
-                Has the masters forget a volume server that is down and will not come back, and where its volumes were. Until then
-                cluster.check fails because of it. Refused while it is connected; and, without -force, while it answers, or while no
-                other server that is up has a copy of one of its volumes. If it does come back, it is taken in again with its volumes.
-                With -missing, it forgets only the volumes that the server had and does not report any more, as after the loss of a disk.
-                With -filer, it forgets a filer that is gone for good with its names. Until then, the masters take it that data which no
-                other filer knows may belong to its files: volume.fsck deletes no orphans, and collection.delete refuses.
+                Removes a decommissioned volume server and its volume locations from the masters; cluster.check fails until
+                this is done. Rejected while the server is connected and, without -force, while it responds or holds a volume
+                that has no replica on a live server. If the server comes back, it rejoins with its volumes.
+                With -missing, removes only the volumes that the server no longer reports, e.g. after a disk failure.
+                With -filer, removes a filer whose metadata is permanently lost. Until then, the masters assume that
+                unreferenced data may belong to it: volume.fsck deletes no orphans, and collection.delete is rejected.
                 Examples: cluster.forget -node=10.0.0.7:8080; cluster.forget -missing -node=10.0.0.7:8080;
                 cluster.forget -filer=10.0.0.8:8888""";
     }
@@ -49,18 +49,18 @@ public final class ClusterForgetCommand implements ShellCommand {
         run.refuseArguments();
         String filer = run.flags().text("filer");
         if (!filer.isEmpty()) {
-            if (run.flags().isGiven("node")) throw new CommandException("-node and -filer exclude each other");
+            if (run.flags().isGiven("node")) throw new CommandException("-node and -filer are mutually exclusive");
             run.session().masters().forgetFiler(filer);
-            run.out().println("filer " + filer + " is forgotten");
+            run.out().println("removed filer " + filer);
             return;
         }
         String server = run.required("node");
         if (run.flags().isOn("missing")) {
             int missing = run.session().masters().forgetMissing(server);
-            run.out().println(missing + (missing == 1 ? " missing volume" : " missing volumes") + " of " + server + " forgotten");
+            run.out().println("removed " + missing + (missing == 1 ? " missing volume" : " missing volumes") + " of " + server);
             return;
         }
         int volumes = run.session().masters().forget(server, run.flags().isOn("force"));
-        run.out().println("volume server " + server + " is forgotten, with " + volumes + (volumes == 1 ? " volume" : " volumes"));
+        run.out().println("removed volume server " + server + " and its " + volumes + (volumes == 1 ? " volume" : " volumes"));
     }
 }

@@ -25,7 +25,7 @@ import java.util.Map;
 /** {@code cluster.ps}. */
 public final class ClusterPsCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.toggle("flags", false, "also show how each server was started; as text, only the flags that differ from their defaults"),
+            Flag.toggle("flags", false, "also show each server's startup flags; text output lists only non-default flags"),
             CommandRun.FORM));
 
     /** @param version empty if the server does not answer; the error then says why */
@@ -47,13 +47,12 @@ public final class ClusterPsCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "list the processes of the cluster";
+        return "list the cluster's processes";
     }
 
     @Override
     public String description() {
-        return "Lists masters, brokers, S3 servers, filers and volume servers with their versions, and the volume servers"
-                + " and filers that are down. With -flags also how they were started, without secrets.";
+        return "Lists masters, brokers, S3 servers, filers and volume servers with their versions, including" + " offline volume servers and filers. With -flags, also shows their startup flags, with secrets" + " redacted.";
     }
 
     @Override
@@ -90,12 +89,12 @@ public final class ClusterPsCommand implements ShellCommand {
 
     private static void printFlags(List<ServerFlags> servers, PrintStream out) {
         if (servers.isEmpty()) return;
-        out.println("* flags that differ from their defaults");
+        out.println("* non-default flags");
         Map<String, String> shown = new HashMap<>();
         for (ServerFlags server : servers) {
             String same = server.process().isEmpty() ? null : shown.putIfAbsent(server.process(), server.server());
-            String what = !server.error().isEmpty() ? ": " + server.error() : same != null ? ": the same process as " + same
-                    : server.command().isEmpty() ? ": started by another program" : " (weed " + server.command() + ")";
+            String what = !server.error().isEmpty() ? ": " + server.error() : same != null ? ": same process as " + same
+                    : server.command().isEmpty() ? ": embedded in another application" : " (weed " + server.command() + ")";
             out.println("  * " + server.server() + what);
             if (same != null) continue;
             server.flags().stream().filter(ProcessFlags.Value::isChanged)
@@ -114,9 +113,9 @@ public final class ClusterPsCommand implements ShellCommand {
     }
 
     private static Server server(CommandRun run, String center, String rack, NodeView node) {
-        if (node.server().isEmpty()) return new Server(center, rack, node.address(), "", "its address cannot be read");
+        if (node.server().isEmpty()) return new Server(center, rack, node.address(), "", "invalid address");
         try {
-            String version = run.session().volumeServers().ask("status", node.server().get(), MasterRpc.SHORT,
+            String version = run.session().volumeServers().ask("status request", node.server().get(), MasterRpc.SHORT,
                     stub -> stub.volumeServerStatus(VolumeServerStatusRequest.getDefaultInstance())).getVersion();
             return new Server(center, rack, node.address(), version, "");
         } catch (ServerCallException silent) {
@@ -143,8 +142,8 @@ public final class ClusterPsCommand implements ShellCommand {
                                 + (server.error().isEmpty() ? server.version() : "(" + server.error() + ")")));
             }
         }
-        printAway("volume servers that are down", processes.down(), out);
-        printAway("filers that are away", processes.filersAway(), out);
+        printAway("offline volume servers", processes.down(), out);
+        printAway("offline filers", processes.filersAway(), out);
     }
 
     private static void printAway(String title, List<?> servers, PrintStream out) {

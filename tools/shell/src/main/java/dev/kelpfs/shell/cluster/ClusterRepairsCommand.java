@@ -23,13 +23,12 @@ public final class ClusterRepairsCommand implements ShellCommand {
     private static final int MEBI_SHIFT = 20;
     private static final long MOST_MEBIBYTES = 1 << 20;
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.toggle("pause", false, "begin no repairs until -resume; those that run go on to their end"),
-            Flag.toggle("resume", false, "let repairs go on"),
-            Flag.unsigned("first", 0, "id of a volume to repair before all others, without waiting for its servers"),
-            Flag.unsigned("cancel", 0, "id of a volume whose repair is broken off, or does not begin"),
-            Flag.duration("for", "1h", "with -cancel: until that repair may begin again"),
-            Flag.integer("MBps", -1, "most MiB a second of each copy, of which a server receives one at a time; 0 for -repairMBps of the"
-                    + " masters, -1 changes nothing"),
+            Flag.toggle("pause", false, "start no new repairs until -resume; running repairs continue to completion"),
+            Flag.toggle("resume", false, "resume repairs"),
+            Flag.unsigned("first", 0, "id of a volume to repair first, without waiting for its servers to come back"),
+            Flag.unsigned("cancel", 0, "id of a volume whose running or pending repair should be canceled"),
+            Flag.duration("for", "1h", "with -cancel: how long to postpone the repair"),
+            Flag.integer("MBps", -1, "rate limit in MiB/s per replica copy (a server receives one at a time);" + " 0 uses the masters' -repairMBps, -1 leaves it unchanged"),
             CommandRun.FORM));
 
     /**
@@ -52,15 +51,15 @@ public final class ClusterRepairsCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "show what the masters repair by themselves; pause it, choose what comes first, limit its speed";
+        return "show, pause, prioritize or throttle automatic repairs";
     }
 
     @Override
     public String description() {
         return """
-                Lists the repairs that the leading master does by itself: those that run with their speed and the time that is left,
-                those that wait, and those that have ended. With a flag it changes them instead, for all masters and also after restarts;
-                only the choice of -first ends with the leader. What -cancel breaks off leaves nothing behind on the new server.
+                Lists the leader's automatic repairs: running (with rate and time remaining), pending and finished.
+                With a flag, changes the repair settings instead. Changes apply to all masters and survive restarts, except
+                -first, which is lost on a leader change. A canceled repair leaves no partial data on the target server.
                 While repairs are paused, cluster.check fails.
                 Examples: cluster.repairs -pause; cluster.repairs -first=7; cluster.repairs -cancel=7 -for=12h; cluster.repairs -MBps=20""";
     }
@@ -75,13 +74,13 @@ public final class ClusterRepairsCommand implements ShellCommand {
         run.refuseArguments();
         boolean json = run.wantsJson();
         long changes = run.flags().changed().stream().filter(flag -> CHANGES.contains(flag.name())).count();
-        if (changes > 1) throw new CommandException("one change at a time: -pause, -resume, -first, -cancel or -MBps");
+        if (changes > 1) throw new CommandException("specify only one of -pause, -resume, -first, -cancel and -MBps");
         if (changes == 1) {
             run.out().println(run.session().masters().changeRepairs(request(run)));
             return;
         }
         Health health = Health.ask(run.session().masters(), List.of(run.session().masters().leader()));
-        if (health.repairs().isEmpty()) throw new CommandException("the leading master repairs nothing by itself: it is one of SeaweedFS");
+        if (health.repairs().isEmpty()) throw new CommandException("the leader is a SeaweedFS master, which has no automatic repair");
         if (json) run.json(repairs(health));
         else print(health, run.out());
     }
@@ -95,14 +94,14 @@ public final class ClusterRepairsCommand implements ShellCommand {
                     .setSeconds(Math.clamp(run.flags().duration("for").toSeconds(), 0, Integer.MAX_VALUE))).build();
         }
         long speed = run.flags().integer("MBps");
-        if (speed < 0 || speed > MOST_MEBIBYTES) throw new CommandException("-MBps must be 0 to " + MOST_MEBIBYTES + ", got " + speed);
+        if (speed < 0 || speed > MOST_MEBIBYTES) throw new CommandException("-MBps must be between 0 and " + MOST_MEBIBYTES + ", got " + speed);
         return request.setBytesPerSecond(speed << MEBI_SHIFT).build();
     }
 
     private static int volume(CommandRun run, String flag) throws CommandException {
         long id = run.flags().unsigned(flag);
         if (id > 0 && id <= 0xffff_ffffL) return (int) id;
-        throw new CommandException("-" + flag + " is the id of a volume, 1 to 4294967295, got " + Long.toUnsignedString(id));
+        throw new CommandException("-" + flag + " must be a volume id between 1 and 4294967295, got " + Long.toUnsignedString(id));
     }
 
     private static Repairs repairs(Health health) {
@@ -120,16 +119,16 @@ public final class ClusterRepairsCommand implements ShellCommand {
     }
 
     private static void print(Health health, PrintStream out) {
-        held(health.repairs()).forEach(reason -> out.println("nothing is repaired now of " + reason));
+        held(health.repairs()).forEach(reason -> out.println("repairs on hold for " + reason));
         if (health.instructions().getBytesPerSecond() > 0) {
-            out.println("each copy has at most " + (health.instructions().getBytesPerSecond() >> MEBI_SHIFT) + " MiB a second");
+            out.println("rate limit per copy: " + (health.instructions().getBytesPerSecond() >> MEBI_SHIFT) + " MiB/s");
         }
         boolean isEmpty = true;
         for (AutomaticRepair kind : health.repairs()) {
-            kind.getStuckList().forEach(problem -> out.println("needs you: " + problem));
+            kind.getStuckList().forEach(problem -> out.println("action required: " + problem));
             kind.getRepairsList().forEach(repair -> out.println(RepairRow.line(repair)));
             isEmpty &= kind.getStuckCount() + kind.getRepairsCount() == 0;
         }
-        if (isEmpty) out.println("nothing needs to be repaired");
+        if (isEmpty) out.println("no repairs needed");
     }
 }

@@ -24,12 +24,12 @@ public final class ClusterStatusCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "show how much the cluster holds, and who has its lock";
+        return "show cluster usage and the admin lock holder";
     }
 
     @Override
     public String description() {
-        return "Sizes and files count every copy. What is wrong is shown by cluster.check.";
+        return "Sizes and file counts include all replicas. Use cluster.check to see health problems.";
     }
 
     @Override
@@ -60,10 +60,8 @@ public final class ClusterStatusCommand implements ShellCommand {
         }
         run.out().println("lock:    " + (status.lockedBy.isEmpty() ? "free" : "held by " + status.lockedBy));
         run.out().println("servers: " + status.servers + " in " + status.racks + " racks and " + status.dataCenters + " data centers");
-        run.out().println("volumes: " + status.volumes + " with " + status.copies + " copies, " + status.readOnlyCopies
-                + " of them read-only; " + status.slots + " slots; " + size(status.bytes) + " and " + status.files
-                + " files in all copies");
-        run.out().println("coded:   " + status.codedVolumes + " volumes with " + status.shards + " shards; " + size(status.codedBytes));
+        run.out().println("volumes: " + status.volumes + " (" + status.copies + " replicas, " + status.readOnlyCopies + " read-only); " + status.slots + " slots; " + size(status.bytes) + " and " + status.files + " files across all replicas");
+        run.out().println("ec:      " + status.codedVolumes + " volumes with " + status.shards + " shards; " + size(status.codedBytes));
     }
 
     private static Status status(ClusterTopology topology, String lockedBy) {

@@ -35,7 +35,7 @@ final class FilerReplication {
                     .withDeadlineAfter(MasterRpc.SHORT.toMillis(), TimeUnit.MILLISECONDS)
                     .status(ReplicationStatusRequest.getDefaultInstance());
         } catch (StatusRuntimeException failed) {
-            throw ServerCallException.of("replication status", "filer " + filer, failed);
+            throw ServerCallException.of("replication status request", "filer " + filer, failed);
         }
     }
 
@@ -45,7 +45,7 @@ final class FilerReplication {
                     .withDeadlineAfter(MasterRpc.SHORT.toMillis(), TimeUnit.MILLISECONDS)
                     .forget(ForgetFilerRequest.newBuilder().setFiler(forgotten).build());
         } catch (StatusRuntimeException failed) {
-            throw ServerCallException.of("forgetting filer " + forgotten, "filer " + filer, failed);
+            throw ServerCallException.of("evicting filer " + forgotten, "filer " + filer, failed);
         }
     }
 
@@ -112,7 +112,7 @@ final class FilerReplication {
             try {
                 next = digests.hasNext() ? Optional.of(digests.next()) : Optional.empty();
             } catch (StatusRuntimeException failed) {
-                throw ServerCallException.of("comparison", "filer " + filer, failed);
+                throw ServerCallException.of("metadata comparison", "filer " + filer, failed);
             }
         }
 

@@ -44,8 +44,7 @@ public record Health(
 
         @Override
         public String toString() {
-            return server + " (data center " + dataCenter + ", rack " + rack + ") is down since " + since + ", with " + volumes
-                    + (volumes == 1 ? " volume" : " volumes");
+            return server + " (data center " + dataCenter + ", rack " + rack + ", " + volumes + (volumes == 1 ? " volume" : " volumes") + ") has been down since " + since;
         }
     }
 
@@ -83,7 +82,7 @@ public record Health(
         List<String> problems = new ArrayList<>();
         problems.addAll(answers.silent.values());
         answers.said.forEach((master, health) -> {
-            if (!health.getWaitsFor().isEmpty()) problems.add("master " + master.http() + " waits for " + health.getWaitsFor());
+            if (!health.getWaitsFor().isEmpty()) problems.add("master " + master.http() + " is waiting for " + health.getWaitsFor());
             if (!health.getFailure().isEmpty()) problems.add("master " + master.http() + ": " + health.getFailure());
         });
         Map<String, String> versions = answers.said.entrySet().stream().filter(said -> !said.getValue().getVersion().isEmpty())
@@ -97,37 +96,29 @@ public record Health(
         pause(known.getRepairInstructions()).ifPresent(problems::add);
         known.getMastersList().forEach(master -> addProblems(master, answers, problems));
         List<DownServer> down = known.getDownList().stream().map(DownServer::of).toList();
-        down.forEach(server -> problems.add("volume server " + server + ": start it again, or look at its machine and network;"
-                + " if it is gone for good, cluster.forget -node=" + server.server()));
+        down.forEach(server -> problems.add("volume server " + server + "; restart it, or check its host and network; if it is permanently gone, run cluster.forget -node=" + server.server()));
         int more = known.getDownInAll() - down.size();
         if (more > 0) problems.add(more + " more volume servers are down");
         known.getHeldBackList().forEach(server -> problems.add(describeHeldBack(server)));
         known.getConflictsList().forEach(conflict -> problems.add(
-                conflict + ": it is read, not written; keep the copy that is right and delete the other"
-                        + " (volume.delete -keepFiles=false -node -volumeId)"));
+                conflict + ": the volume is read-only; keep the correct replica and delete the other (volume.delete" + " -keepFiles=false -node -volumeId)"));
         known.getIncompleteList().forEach(server -> problems.add(describe(server)));
         List<AwayFiler> filers = AwayFiler.of(known.getFilersList());
         // Right after a change of the leader, they only connect again.
-        filers.stream().filter(filer -> !filer.since().isEmpty()).forEach(filer -> problems.add(filer + ": start it again; if it is gone"
-                + " for good, cluster.forget -filer=" + filer.filer() + ". Until then no data is deleted that its files may need"));
+        filers.stream().filter(filer -> !filer.since().isEmpty()).forEach(filer -> problems.add(filer + "; restart it, or if it is permanently gone, run cluster.forget -filer=" + filer.filer() + ". Until then, data that its files may reference is not deleted"));
         return new Health(down, filers, List.copyOf(problems), known.getRepairsList(), known.getRepairInstructions(), versions);
     }
 
     /** That the masters repair nothing by themselves because somebody wanted it so; empty if they do. */
     private static Optional<String> pause(RepairInstructions instructions) {
         if (instructions.getPausedEpochSeconds() == 0) return Optional.empty();
-        return Optional.of("repairs are paused since " + Instant.ofEpochSecond(instructions.getPausedEpochSeconds()) + " by "
-                + instructions.getPausedBy() + ", so lost copies are not made again, and the next disk that fails may take files with it:"
-                + " cluster.repairs -resume lets them go on");
+        return Optional.of("repairs have been paused since " + Instant.ofEpochSecond(instructions.getPausedEpochSeconds()) + " by " + instructions.getPausedBy() + "; missing replicas are not being recreated, so another disk failure may cause data loss;" + " run cluster.repairs -resume");
     }
 
     private static String describe(IncompleteServer server) {
         String named = server.getVolumesList().stream().map(Integer::toUnsignedString).collect(Collectors.joining(", "));
         int more = server.getVolumesInAll() - server.getVolumesCount();
-        return "volume server " + server.getServer() + " runs without " + (server.getVolumesInAll() == 1 ? "volume " : "volumes ") + named
-                + (more > 0 ? " and " + more + " more" : "") + " since " + Instant.ofEpochSecond(server.getSinceEpochSeconds())
-                + ", though nobody deleted them, and no other server has them: mount the disk that they are on, and restart the server;"
-                + " if they are gone for good, cluster.forget -missing -node=" + server.getServer();
+        return "volume server " + server.getServer() + " has been missing " + (server.getVolumesInAll() == 1 ? "volume " : "volumes ") + named + (more > 0 ? " and " + more + " more" : "") + " since " + Instant.ofEpochSecond(server.getSinceEpochSeconds()) + "; they were not deleted and have no other replicas;" + " mount their disk and restart the server, or if they are permanently lost, run cluster.forget" + " -missing -node=" + server.getServer();
     }
 
     private static void addProblems(MasterHealth master, Responses answers, List<String> problems) {
@@ -137,25 +128,20 @@ public record Health(
         String silence = String.format(Locale.ROOT, "%.1f s", master.getSilentMillis() / MILLIS_PER_SECOND);
         switch (master.getPulse()) {
             case PULSE_SILENT -> {
-                if (!named) problems.add(who + " has not answered the leader for " + silence
-                        + ": see that it runs, and that the leader reaches its gRPC port");
+                if (!named) problems.add(who + " has not responded to the leader for " + silence + "; check that it is running and that the leader can reach its gRPC port");
             }
             case PULSE_LATE -> {
-                if (!named) problems.add(who + " has not answered the leader for " + silence
-                        + ": check again in a moment; if it stays so, look at its machine and network");
+                if (!named) problems.add(who + " has not responded to the leader for " + silence + "; check again shortly, and if this persists, check its host and network");
             }
             default -> {
                 if (master.getEntriesBehind() >= MANY_ENTRIES) {
-                    problems.add(who + " is " + master.getEntriesBehind()
-                            + " entries behind the leader: if that grows, look at its disk and network");
+                    problems.add(who + " is " + master.getEntriesBehind() + " entries behind the leader; if the lag grows, check its disk and network");
                 }
             }
         }
     }
 
     private static String describeHeldBack(HeldBackServer server) {
-        return "volumes of volume server " + server.getServer() + " (data center " + server.getDataCenter() + ", rack "
-                + server.getRack() + ") are not written: " + server.getReason()
-                + "; check again in half a minute, and if it stays so, look at that server";
+        return "volume server " + server.getServer() + " (data center " + server.getDataCenter() + ", rack " + server.getRack() + ") is excluded from writes: " + server.getReason() + "; check again in 30 seconds, and if this persists, investigate that server";
     }
 }

@@ -36,7 +36,7 @@ public final class Members {
     public static List<Member> of(MasterRpc masters, String type, String filerGroup) throws ServerCallException {
         ListClusterNodesRequest request =
                 ListClusterNodesRequest.newBuilder().setClientType(type).setFilerGroup(filerGroup).build();
-        return masters.ask("list of " + type + "s", MasterRpc.SHORT, stub -> stub.listClusterNodes(request))
+        return masters.ask("listing " + type + " nodes", MasterRpc.SHORT, stub -> stub.listClusterNodes(request))
                 .getClusterNodesList().stream().map(Member::of).toList();
     }
 
@@ -54,7 +54,7 @@ public final class Members {
         ServerAddress leader = masters.leader();
         List<ServerAddress> found = new ArrayList<>(List.of(leader));
         try {
-            masters.ask("list of masters", MasterRpc.SHORT,
+            masters.ask("listing masters", MasterRpc.SHORT,
                             stub -> stub.raftListClusterServers(RaftListClusterServersRequest.getDefaultInstance()))
                     // The id contains the HTTP port, the address only the gRPC port.
                     .getClusterServersList().forEach(server -> add(found, server.getId()));

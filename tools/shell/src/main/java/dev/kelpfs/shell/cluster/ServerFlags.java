@@ -28,7 +28,7 @@ public record ServerFlags(
             return new ServerFlags(server.http(), told.process(), told.command(), told.version(), told.values(), "");
         } catch (StatusRuntimeException failed) {
             return unknown(server, failed.getStatus().getCode() == Status.Code.UNIMPLEMENTED
-                    ? "it does not tell its flags: it is one of SeaweedFS, or of an older release" : GrpcStatusText.of(failed.getStatus()));
+                    ? "the server does not report its flags; it runs SeaweedFS or an older release" : GrpcStatusText.of(failed.getStatus()));
         } catch (IllegalArgumentException unreadable) {
             return unknown(server, String.valueOf(unreadable.getMessage()));
         }

@@ -29,10 +29,10 @@ public final class CollectionDeleteCommand implements ShellCommand {
     private static final int LOOKS = 25;
 
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("collection", "", "the collection; _default_ is the one without a name"),
-            Flag.toggle("apply", false, "delete the collection; otherwise its volumes are only listed"),
-            Flag.toggle("withBucket", false, "also if it has the objects of a bucket; their names stay, and cannot be read any more"),
-            Flag.toggle("force", false, "older word for -apply")));
+            Flag.text("collection", "", "collection name; use _default_ for the unnamed collection"),
+            Flag.toggle("apply", false, "delete the collection; without this flag, do a dry run"),
+            Flag.toggle("withBucket", false, "delete even if it holds a bucket's data; the objects stay listed but become unreadable"),
+            Flag.toggle("force", false, "legacy alias for -apply")));
 
     @Override
     public String name() {
@@ -41,15 +41,15 @@ public final class CollectionDeleteCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "delete a collection with all its volumes";
+        return "delete a collection and all its volumes";
     }
 
     @Override
     public String description() {
         return """
-                Deletes all volumes of a collection on all servers, with all files in them. Without -apply it only says what
-                would be deleted. Refused if a bucket has its objects there, which s3.bucket.delete deletes with their names, and
-                while a filer is away whose files may be there. Example: collection.delete -collection=pics -apply""";
+                Deletes all volumes of a collection, and all files in them, from every server. Without -apply, does a dry run.
+                Rejected if the collection holds a bucket's data (s3.bucket.delete removes both data and metadata), or
+                while an offline filer may have files in it. Example: collection.delete -collection=pics -apply""";
     }
 
     @Override
@@ -70,24 +70,22 @@ public final class CollectionDeleteCommand implements ShellCommand {
         MasterRpc masters = run.session().masters();
         long copies = copies(masters, collection);
         if (copies == 0 && !CollectionListCommand.names(masters).contains(collection)) {
-            throw new CommandException("there is no collection " + name + "; collection.list shows those that are there");
+            throw new CommandException("collection " + name + " not found; run collection.list to see the available collections");
         }
         // If both flags are set, the older one wins, as scripts that set both expect.
         boolean old = run.flags().isGiven("force");
-        if (old) run.err().println("-force is the older word for -apply");
+        if (old) run.err().println("-force is a legacy alias for -apply");
         boolean apply = run.flags().isOn(old ? "force" : "apply");
         if (!apply) {
-            run.out().println("collection " + name + ": " + copies + " copies of volumes would be deleted; this is a simulation, "
-                    + "-apply deletes them");
+            run.out().println("dry run: would delete " + copies + " volume replicas of collection " + name + "; use -apply to delete them");
             return;
         }
         requireNoBucket(run, collection);
         CollectionDeleteRequest request = CollectionDeleteRequest.newBuilder().setName(collection).build();
-        masters.ask("delete of collection " + name, MasterRpc.LONG, stub -> stub.collectionDelete(request));
+        masters.ask("deleting collection " + name, MasterRpc.LONG, stub -> stub.collectionDelete(request));
         for (int look = 1; copies(masters, collection) > 0; look++) {
             if (look == LOOKS) {
-                throw new CommandException("collection " + name + " was deleted, but servers still report "
-                        + copies(masters, collection) + " copies of its volumes; look again with volume.list");
+                throw new CommandException("collection " + name + " was deleted, but servers still report " + copies(masters, collection) + " replicas of its volumes; check again with volume.list");
             }
             run.session().pause().of(BETWEEN_LOOKS);
         }
@@ -114,7 +112,7 @@ public final class CollectionDeleteCommand implements ShellCommand {
     }
 
     private static CommandException silent(Exception failed) {
-        return new CommandException("the filers do not say whether the collection has the objects of a bucket: " + failed.getMessage());
+        return new CommandException("cannot check with the filers whether the collection holds a bucket's data: " + failed.getMessage());
     }
 
     private static void requireNoBucket(CommandRun run, String collection, FilerClient filer, ServerAddress address)
@@ -122,13 +120,12 @@ public final class CollectionDeleteCommand implements ShellCommand {
         String buckets = filer.configuration().getDirBuckets();
         Optional<Entry> bucket = filer.find((buckets.isEmpty() ? "/buckets" : buckets) + "/" + collection);
         if (bucket.isEmpty() || !bucket.get().getIsDirectory()) return;
-        String of = "collection " + collection + " has the objects of bucket " + collection + " at filer " + address.http();
+        String of = "collection " + collection + " holds the data of bucket " + collection + " on filer " + address.http();
         if (bucket.get().containsExtended(LOCK)) {
-            throw new CommandException(of + ", and they can be locked; s3.bucket.delete -name=" + collection + " deletes them if none is");
+            throw new CommandException(of + ", which has Object Lock enabled; use s3.bucket.delete -name=" + collection + ", which succeeds only if no object is locked");
         }
         if (run.flags().isOn("withBucket")) return;
-        throw new CommandException(of + "; s3.bucket.delete -name=" + collection + " deletes both, and -withBucket only the data, so that"
-                + " the names stay and cannot be read");
+        throw new CommandException(of + "; use s3.bucket.delete -name=" + collection + " to delete both, or -withBucket to delete only the data and leave the objects unreadable");
     }
 
     private static long copies(MasterRpc masters, String collection) throws ServerCallException {

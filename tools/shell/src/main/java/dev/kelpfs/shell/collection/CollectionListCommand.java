@@ -26,7 +26,7 @@ public final class CollectionListCommand implements ShellCommand {
 
     @Override
     public String description() {
-        return "Lists the collections with what they hold, every volume counted once however many copies it has.";
+        return "Lists the collections and their usage. Each volume is counted once, regardless of its number of" + " replicas.";
     }
 
     @Override
@@ -52,7 +52,7 @@ public final class CollectionListCommand implements ShellCommand {
     public static List<String> names(MasterRpc masters) throws ServerCallException {
         CollectionListRequest request =
                 CollectionListRequest.newBuilder().setIncludeNormalVolumes(true).setIncludeEcVolumes(true).build();
-        return masters.ask("list of collections", MasterRpc.SHORT, stub -> stub.collectionList(request))
+        return masters.ask("listing collections", MasterRpc.SHORT, stub -> stub.collectionList(request))
                 .getCollectionsList().stream().map(collection -> collection.getName()).toList();
     }
 }

@@ -17,6 +17,6 @@ public final class KnownCollections {
      */
     public static void requireMatch(CommandRun run, String given, Predicate<String> matches) throws CommandException, ServerCallException {
         if (CollectionListCommand.names(run.session().masters()).stream().anyMatch(matches)) return;
-        throw new CommandException("there is no collection " + given + "; collection.list shows those that are there");
+        throw new CommandException("collection " + given + " not found; run collection.list to see the available collections");
     }
 }

@@ -16,7 +16,7 @@ import java.util.List;
 public record CommandRun(
         FlagValues flags, List<String> arguments, ShellSession session, PrintStream out, PrintStream err) {
     /** The flag for the output form, for commands that list something. */
-    public static final Flag FORM = Flag.text("o", "text", "form of the output: text or json");
+    public static final Flag FORM = Flag.text("o", "text", "output format: text or json");
 
     public CommandRun {
         arguments = List.copyOf(arguments);
@@ -53,13 +53,13 @@ public record CommandRun(
 
     /** Refuses arguments after the flags. */
     public void refuseArguments() throws CommandException {
-        if (!arguments.isEmpty()) throw new CommandException("takes flags only, got \"" + String.join(" ", arguments) + "\"");
+        if (!arguments.isEmpty()) throw new CommandException("unexpected arguments \"" + String.join(" ", arguments) + "\"; this command takes only flags");
     }
 
     /** The value of a flag that must not be empty. */
     public String required(String flag) throws CommandException {
         String text = flags.text(flag);
-        if (text.isEmpty()) throw new CommandException("-" + flag + " is missing");
+        if (text.isEmpty()) throw new CommandException("-" + flag + " is required");
         return text;
     }
 
@@ -67,7 +67,7 @@ public record CommandRun(
     public void requireLock() throws CommandException {
         if (holdsLock()) return;
         throw new CommandException(session.lock().isLost() ? lockLost()
-                : "changing the cluster needs the lock, which is not held: run lock first");
+                : "changing the cluster requires the admin lock; run lock first");
     }
 
     /** The message of a command that stopped between two steps. */

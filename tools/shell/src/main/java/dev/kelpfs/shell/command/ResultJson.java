@@ -33,7 +33,7 @@ final class ResultJson {
             part.getAccessor().setAccessible(true);
             return part.getAccessor().invoke(result);
         } catch (IllegalAccessException | InvocationTargetException bug) {
-            throw new IllegalStateException(part + " cannot be read", bug);
+            throw new IllegalStateException("cannot read " + part, bug);
         }
     }
 }

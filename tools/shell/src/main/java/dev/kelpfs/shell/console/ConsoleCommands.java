@@ -16,8 +16,8 @@ import java.util.List;
 
 /** The commands {@code console.session.*}. */
 public final class ConsoleCommands {
-    private static final Flag ID = Flag.text("id", "", "the session, as console.session.list names it");
-    private static final Flag USER = Flag.text("user", "", "all sessions of this user");
+    private static final Flag ID = Flag.text("id", "", "session id, as shown by console.session.list");
+    private static final Flag USER = Flag.text("user", "", "end all sessions of this user");
     private static final int PAGE = 1000;
 
     private ConsoleCommands() {}
@@ -32,12 +32,11 @@ public final class ConsoleCommands {
 
     public static List<ShellCommand> all() {
         return List.of(
-                new SimpleCommand("console.session.list", "list who is logged in at the console",
-                        "Lists the sessions of all consoles of this cluster: who, how, since when, last use, and from where.",
+                new SimpleCommand("console.session.list", "list active console sessions",
+                        "Lists the sessions of all consoles in this cluster: user, login method, start" + " time, last activity and client.",
                         List.of(CommandRun.FORM), ConsoleCommands::list),
-                new SimpleCommand("console.session.end", "log somebody out of the console",
-                        "Ends a session, or all of a user. All consoles refuse it at once. The user can log in again; to prevent that,"
-                                + " see s3.user.disable.\nExample: console.session.end -user=anna",
+                new SimpleCommand("console.session.end", "revoke console sessions",
+                        "Revokes one session, or all sessions of a user, effective immediately on all" + " consoles. The user can log in again; to prevent that, use" + " s3.user.disable.\nExample: console.session.end -user=anna",
                         List.of(ID, USER), ConsoleCommands::end));
     }
 
@@ -63,13 +62,13 @@ public final class ConsoleCommands {
     private static void end(CommandRun run) throws CommandException, ServerCallException, IOException {
         String id = run.flags().text(ID.name());
         String user = run.flags().text(USER.name());
-        if (id.isEmpty() == user.isEmpty()) throw new CommandException("set either -id or -user");
+        if (id.isEmpty() == user.isEmpty()) throw new CommandException("specify exactly one of -id and -user");
         List<ConsoleSession> found = sessions(run).stream().filter(each -> each.id().equals(id) || each.user().equals(user)).toList();
-        if (found.isEmpty()) throw new CommandException("there is no such session; console.session.list shows those that are there");
+        if (found.isEmpty()) throw new CommandException("session not found; run console.session.list to see the active sessions");
         for (ConsoleSession each : found) {
             run.session().filer().client().delete(DeleteEntryRequest.newBuilder()
                     .setDirectory(ConsoleSession.DIRECTORY.toString()).setName(each.id()).setIsDeleteData(true).build());
         }
-        run.out().println("ended " + found.size() + (found.size() == 1 ? " session" : " sessions"));
+        run.out().println("revoked " + found.size() + (found.size() == 1 ? " session" : " sessions"));
     }
 }

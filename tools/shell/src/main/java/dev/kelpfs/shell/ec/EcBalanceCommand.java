@@ -21,14 +21,14 @@ import java.util.stream.Collectors;
 /** {@code ec.balance}. */
 public final class EcBalanceCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("volumeIds", "", "only these volumes, with commas between them"),
-            Flag.text("collection", EcCommands.EACH_COLLECTION, "only volumes of this collection; _default is the one without a name"),
-            Flag.toggle("apply", false, "execute the plan; otherwise it is only printed"),
-            Flag.toggle("force", false, "the older name of -apply"),
+            Flag.text("volumeIds", "", "comma-separated ids of the volumes to balance"),
+            Flag.text("collection", EcCommands.EACH_COLLECTION, "balance only this collection; use _default for the unnamed collection"),
+            Flag.toggle("apply", false, "execute the plan; without this flag, do a dry run"),
+            Flag.toggle("force", false, "legacy alias for -apply"),
             Flag.integer("maxParallelization", EcCommands.PARALLEL, "number of volumes to process in parallel"),
-            Flag.text("dataCenter", "", "only what can be done within this data center"),
-            Flag.text("shardReplicaPlacement", "", "where shards may be").unneeded(EcCommands.SPREAD),
-            Flag.text("diskType", "", "type of the disks for shards"),
+            Flag.text("dataCenter", "", "only make moves that stay within this data center"),
+            Flag.text("shardReplicaPlacement", "", "shard placement").unneeded(EcCommands.SPREAD),
+            Flag.text("diskType", "", "disk type for shards"),
             CommandRun.FORM));
 
     /** The planned steps for a volume, a sentence each. */
@@ -41,15 +41,15 @@ public final class EcBalanceCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "spread shards evenly over data centers, racks and servers";
+        return "balance EC shards across data centers, racks and servers";
     }
 
     @Override
     public String description() {
         return """
-                Removes duplicate shards and those of an earlier encoding. Then moves shards, so that the loss of a server, rack
-                or data center loses as few shards of each volume as possible, and all servers are about equally full. Files stay
-                readable.
+                Removes duplicate shards and stale shards from earlier encodings. Then moves shards so that a server, rack
+                or data center failure loses as few shards per volume as possible, and usage is even across servers.
+                Files stay readable throughout.
                 Example: ec.balance -apply""";
     }
 
@@ -78,7 +78,7 @@ public final class EcBalanceCommand implements ShellCommand {
             run.out().println("nothing to do");
         } else {
             plan.forEach(steps -> steps.describe().forEach(run.out()::println));
-            run.out().println("nothing was changed; -apply does it");
+            run.out().println("dry run: no changes made; use -apply to execute the plan");
         }
     }
 
@@ -89,8 +89,7 @@ public final class EcBalanceCommand implements ShellCommand {
         Set<ServerAddress> there = cluster.servers().stream().filter(server -> server.dataCenter().equals(dataCenter))
                 .map(EcServer::address).collect(Collectors.toSet());
         if (there.isEmpty()) {
-            throw new CommandException("no server is in the data center " + dataCenter + "; these are known: "
-                    + cluster.servers().stream().map(EcServer::dataCenter).distinct().sorted().toList());
+            throw new CommandException("no servers in data center " + dataCenter + "; known data centers: " + cluster.servers().stream().map(EcServer::dataCenter).distinct().sorted().toList());
         }
         return plan.stream().filter(steps -> there.containsAll(steps.servers())).toList();
     }

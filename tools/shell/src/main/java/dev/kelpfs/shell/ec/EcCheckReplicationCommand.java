@@ -16,8 +16,8 @@ import java.util.TreeMap;
 /** {@code ec.check.replication}. */
 public final class EcCheckReplicationCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("volumeIds", "", "only these volumes, with commas between them"),
-            Flag.toggle("details", false, "tell for each shard of such a volume on which servers it is"),
+            Flag.text("volumeIds", "", "comma-separated ids of the volumes to check"),
+            Flag.toggle("details", false, "show the location of each shard of the affected volumes"),
             CommandRun.FORM));
 
     @Override
@@ -27,14 +27,14 @@ public final class EcCheckReplicationCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "list erasure-coded volumes with missing or surplus shards";
+        return "list erasure-coded volumes with missing or duplicate shards";
     }
 
     @Override
     public String description() {
         return """
-                Lists volumes of which a shard is on no server, or on several. Fails if there are any; ec.rebuild restores missing shards,
-                ec.balance removes surplus ones.
+                Lists volumes with missing or duplicate shards, and fails if there are any. Use ec.rebuild to restore
+                missing shards and ec.balance to remove duplicates.
                 Example: ec.check.replication -details""";
     }
 
@@ -71,8 +71,8 @@ public final class EcCheckReplicationCommand implements ShellCommand {
 
         @Override
         public String toString() {
-            return "volume " + volume + (missing.isEmpty() ? "" : " lacks the shards " + missing)
-                    + (surplus.isEmpty() ? "" : (missing.isEmpty() ? "" : " and") + " has the shards " + surplus + " more than once");
+            return "volume " + volume + (missing.isEmpty() ? "" : " is missing shards " + missing)
+                    + (surplus.isEmpty() ? "" : (missing.isEmpty() ? "" : " and") + " has duplicate shards " + surplus);
         }
     }
 
@@ -86,7 +86,7 @@ public final class EcCheckReplicationCommand implements ShellCommand {
         if (json) run.json(unhealthy);
         else if (unhealthy.isEmpty()) run.out().println("EC volumes are healthy.");
         else unhealthy.forEach(row -> print(run, row));
-        if (!unhealthy.isEmpty()) throw new CommandException(unhealthy.size() + " erasure-coded volumes have missing or surplus shards");
+        if (!unhealthy.isEmpty()) throw new CommandException(unhealthy.size() + " erasure-coded volumes have missing or duplicate shards");
     }
 
     private static void print(CommandRun run, Row row) {

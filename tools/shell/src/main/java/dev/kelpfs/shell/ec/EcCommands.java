@@ -41,10 +41,10 @@ final class EcCommands {
 
     /** What a flag for {@link #collections} selects. */
     static final String MATCHING =
-            "volumes of collections in whose names this regular expression is found; _default is the one without a name";
+            "volumes in collections that match this regular expression;" + " use _default for the unnamed collection";
 
     /** Why flags that place shards have no effect. */
-    static final String SPREAD = "shards are spread over data centers, racks and servers as widely as possible";
+    static final String SPREAD = "shards are always spread as widely as possible across data centers, racks and servers";
 
     private static final int MAX_CONCURRENT = 1_000;
 
@@ -68,8 +68,7 @@ final class EcCommands {
                 .flatMap(center -> center.getRackInfosList().stream()).flatMap(rack -> rack.getDataNodeInfosList().stream())
                 .flatMap(node -> node.getDiskInfosMap().keySet().stream()).forEach(type -> types.add(type.isEmpty() ? "hdd" : type));
         if (types.equals(Set.of(wanted))) return;
-        throw new CommandException("-diskType=" + wanted + ": the disks are of these types: " + types + ", and servers choose one"
-                + " themselves; leave the flag out");
+        throw new CommandException("cannot honor -diskType=" + wanted + ": the cluster has disk types " + types + ", and each server chooses the disk itself; omit the flag");
     }
 
     /** A query to servers. */
@@ -114,7 +113,7 @@ final class EcCommands {
         try {
             return EcCluster.of(ClusterTopology.response(run.session().masters()).getTopologyInfo(), ratios);
         } catch (ServerCallException | IllegalArgumentException unknown) {
-            throw new StepFailedException("the master did not describe the cluster: " + unknown.getMessage(), unknown);
+            throw new StepFailedException("cannot get the cluster topology from the master: " + unknown.getMessage(), unknown);
         }
     }
 
@@ -133,7 +132,7 @@ final class EcCommands {
         try {
             return Pattern.compile(expression).asPredicate();
         } catch (PatternSyntaxException wrong) {
-            throw new CommandException("-collection is no regular expression: " + wrong.getMessage());
+            throw new CommandException("-collection is not a valid regular expression: " + wrong.getMessage());
         }
     }
 
@@ -142,7 +141,7 @@ final class EcCommands {
         Set<VolumeId> ids = new HashSet<>();
         for (long id : VolumeIdFlags.list(run.flags().text(flag))) {
             VolumeId volume = new VolumeId((int) id);
-            if (!cluster.coded().containsKey(volume)) throw new CommandException("there is no erasure-coded volume " + volume);
+            if (!cluster.coded().containsKey(volume)) throw new CommandException("erasure-coded volume " + volume + " not found");
             ids.add(volume);
         }
         return volume -> ids.isEmpty() || ids.contains(volume.id());

@@ -20,12 +20,12 @@ import java.util.function.Predicate;
 /** {@code ec.decode}. */
 public final class EcDecodeCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("volumeId", "", "the volume to decode"),
-            Flag.text("collection", "", "without -volumeId: all " + EcCommands.MATCHING),
-            Flag.toggle("apply", true, "-apply=false only shows which volumes would be decoded"),
-            Flag.toggle("checkMinFreeSpace", true, "look for room first").unneeded("a volume is only decoded where it has room"),
-            Flag.integer("batchSize", 10, "number of volumes at a time").unneeded("volumes are decoded one after the other"),
-            Flag.text("diskType", "", "type of the disk for the volume"),
+            Flag.text("volumeId", "", "id of the volume to decode"),
+            Flag.text("collection", "", "without -volumeId: decode all " + EcCommands.MATCHING),
+            Flag.toggle("apply", true, "use -apply=false for a dry run that lists the volumes to decode"),
+            Flag.toggle("checkMinFreeSpace", true, "check for free space first").unneeded("free space is always checked before decoding"),
+            Flag.integer("batchSize", 10, "number of volumes per batch").unneeded("volumes are decoded one at a time"),
+            Flag.text("diskType", "", "disk type for the decoded volume"),
             CommandRun.FORM));
 
     /** A volume that would be decoded. @param shards the servers that have them */
@@ -38,14 +38,14 @@ public final class EcDecodeCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "convert shards back into volumes";
+        return "convert erasure-coded volumes back to regular volumes";
     }
 
     @Override
     public String description() {
         return """
-                Converts an erasure-coded volume back into a normal, writable volume on one server, and removes its shards. A volume whose
-                files were all deleted is removed.
+                Converts an erasure-coded volume back to a regular, writable volume on one server and removes its shards.
+                A volume with no live files is deleted.
                 Examples: ec.decode -volumeId=7; ec.decode -collection=pics""";
     }
 
@@ -71,14 +71,14 @@ public final class EcDecodeCommand implements ShellCommand {
         List<Row> rows = new ArrayList<>();
         for (VolumeId id : ids) {
             VolumeShards volume = cluster.coded().get(id);
-            if (volume == null) throw new CommandException("there is no erasure-coded volume " + id);
+            if (volume == null) throw new CommandException("erasure-coded volume " + id + " not found");
             rows.add(new Row(id.value(), volume.shards().keySet().stream().map(ServerAddress::http).sorted().toList()));
         }
         if (run.wantsJson()) {
             run.json(rows);
             return;
         }
-        for (Row row : rows) run.out().println("volume " + row.volume + " would become a plain volume; its shards are on " + row.shards);
+        for (Row row : rows) run.out().println("would decode volume " + row.volume + " to a regular volume; its shards are on " + row.shards);
     }
 
     private static List<VolumeId> selected(CommandRun run, EcContext context) throws CommandException {
@@ -87,7 +87,7 @@ public final class EcDecodeCommand implements ShellCommand {
         EcCluster cluster = EcCommands.require(context.master()::cluster);
         List<VolumeId> ids = cluster.coded().values().stream()
                 .filter(volume -> collections.test(volume.collection().text())).map(volume -> volume.id()).toList();
-        if (ids.isEmpty()) throw new CommandException("no erasure-coded volume is in such a collection");
+        if (ids.isEmpty()) throw new CommandException("no erasure-coded volumes found in matching collections");
         return ids;
     }
 }

@@ -27,24 +27,24 @@ import java.util.function.Predicate;
 
 /** {@code ec.encode}. */
 public final class EcEncodeCommand implements ShellCommand {
-    private static final String ONE_BY_ONE = "volumes are encoded one after the other, as each needs the disk of its server";
+    private static final String ONE_BY_ONE = "volumes are encoded one at a time, because each one loads its server's disk";
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("volumeId", "", "the volume to encode"),
-            Flag.text("volumeIds", "", "several volumes, with commas between them"),
-            Flag.text("collection", "", "without ids: full and quiet " + EcCommands.MATCHING),
-            Flag.decimal("fullPercent", "95", "minimum size of volumes to encode, in percent of the size limit"),
-            Flag.duration("quietFor", "1h", "minimum time since the last change of volumes to encode"),
+            Flag.text("volumeId", "", "id of the volume to encode"),
+            Flag.text("volumeIds", "", "comma-separated ids of the volumes to encode"),
+            Flag.text("collection", "", "without ids: encode full, idle " + EcCommands.MATCHING),
+            Flag.decimal("fullPercent", "95", "minimum volume size, as a percentage of the size limit"),
+            Flag.duration("quietFor", "1h", "minimum time since the volume was last modified"),
             Flag.text("ratio", ShardRatio.DEFAULT.toString(),
-                    "numbers of data and parity shards; another one only if all volume servers are Kelp's"),
-            Flag.toggle("apply", true, "-apply=false only shows where the shards would go and what they survive"),
-            Flag.toggle("force", false, "also where the loss of one server loses the volume"),
-            Flag.text("sourceDiskType", "", "without ids: only volumes on disks of this type, such as hdd or ssd"),
-            Flag.text("diskType", "", "type of the disks for shards"),
-            Flag.integer("maxParallelization", 10, "number of volumes at a time").unneeded(ONE_BY_ONE),
-            Flag.integer("batchSize", 10, "number of volumes whose shards are spread together").unneeded(ONE_BY_ONE),
-            Flag.text("shardReplicaPlacement", "", "where shards may be").unneeded(EcCommands.SPREAD),
-            Flag.toggle("rebalance", true, "spread the shards").unneeded(EcCommands.SPREAD),
-            Flag.toggle("verbose", false, "print each step").unneeded("each step is printed anyway"),
+                    "number of data and parity shards; a non-default ratio requires all volume servers to" + " run Kelp"),
+            Flag.toggle("apply", true, "use -apply=false for a dry run that shows shard placement and fault tolerance"),
+            Flag.toggle("force", false, "encode even if a single server failure would lose the volume"),
+            Flag.text("sourceDiskType", "", "without ids: select only volumes on this disk type, e.g. hdd or ssd"),
+            Flag.text("diskType", "", "disk type for shards"),
+            Flag.integer("maxParallelization", 10, "number of volumes to process in parallel").unneeded(ONE_BY_ONE),
+            Flag.integer("batchSize", 10, "number of volumes per rebalancing batch").unneeded(ONE_BY_ONE),
+            Flag.text("shardReplicaPlacement", "", "shard placement").unneeded(EcCommands.SPREAD),
+            Flag.toggle("rebalance", true, "rebalance shards after encoding").unneeded(EcCommands.SPREAD),
+            Flag.toggle("verbose", false, "print each step").unneeded("each step is always printed"),
             CommandRun.FORM));
 
     @Override
@@ -54,15 +54,15 @@ public final class EcEncodeCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "erasure-code volumes, with a storage overhead of 1.4";
+        return "erasure-code volumes (1.4x storage overhead)";
     }
 
     @Override
     public String description() {
         return """
-                Encodes a volume as 14 shards, of which any 10 are enough to read its files, and distributes them over the
-                servers. The volume becomes read-only, except for deletions. Its replicas are deleted only after every file was
-                verified in the shards. Without ids, volumes are selected that are nearly full and were not changed for some time.
+                Encodes a volume into 14 shards, any 10 of which are enough to read its files, and distributes them across
+                servers. The volume becomes read-only, except for deletions. Its replicas are deleted only after every file is
+                verified in the shards. Without ids, selects volumes that are nearly full and not recently modified.
                 Examples: ec.encode -volumeId=7; ec.encode -collection=pics -quietFor=24h; ec.encode -volumeId=7 -apply=false""";
     }
 
@@ -106,9 +106,9 @@ public final class EcEncodeCommand implements ShellCommand {
             plans.forEach(run.out()::println);
         }
         if (ids.isEmpty() && !json) {
-            run.out().println("no volume is full and quiet; name some by -volumeIds, or see -fullPercent and -quietFor");
+            run.out().println("no full, idle volumes found; specify -volumeIds, or adjust -fullPercent and -quietFor");
         }
-        if (!apply && plans.size() < ids.size()) throw new CommandException("some of these volumes do not exist or are encoded already");
+        if (!apply && plans.size() < ids.size()) throw new CommandException("some of these volumes do not exist or are already encoded");
     }
 
     private static ShardRatio ratio(String text) throws CommandException {
@@ -122,8 +122,7 @@ public final class EcEncodeCommand implements ShellCommand {
     private static void refuseFragile(List<EncodingPlan> plans) throws CommandException {
         Optional<EncodingPlan> fragile = plans.stream().filter(plan -> plan.after().servers() == 0).findFirst();
         if (fragile.isEmpty()) return;
-        throw new CommandException("the loss of one server would be the loss of " + fragile.get().result() + ", whose shards would be on "
-                + fragile.get().result().shards().size() + " servers; start others, make room on them, or add -force");
+        throw new CommandException("a single server failure would lose " + fragile.get().result() + ", whose shards would be on only " + fragile.get().result().shards().size() + " servers; add servers, free up space, or use -force");
     }
 
     private static List<Long> selected(CommandRun run, EcCluster cluster, ShardRatio ratio) throws CommandException, ServerCallException {

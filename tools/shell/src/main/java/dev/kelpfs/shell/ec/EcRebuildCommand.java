@@ -14,12 +14,12 @@ import java.util.List;
 /** {@code ec.rebuild}. */
 public final class EcRebuildCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("volumeIds", "", "only these volumes, with commas between them"),
-            Flag.text("collection", EcCommands.EACH_COLLECTION, "only volumes of this collection; _default is the one without a name"),
-            Flag.toggle("apply", false, "execute the plan; otherwise it is only printed"),
-            Flag.toggle("force", false, "the older name of -apply"),
+            Flag.text("volumeIds", "", "comma-separated ids of the volumes to rebuild"),
+            Flag.text("collection", EcCommands.EACH_COLLECTION, "rebuild only this collection; use _default for the unnamed collection"),
+            Flag.toggle("apply", false, "execute the plan; without this flag, do a dry run"),
+            Flag.toggle("force", false, "legacy alias for -apply"),
             Flag.integer("maxParallelization", EcCommands.PARALLEL, "number of volumes to process in parallel"),
-            Flag.text("diskType", "", "type of the disks for shards"),
+            Flag.text("diskType", "", "disk type for shards"),
             CommandRun.FORM));
 
     /** A volume that lacks shards. */
@@ -32,13 +32,13 @@ public final class EcRebuildCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "rebuild lost shards";
+        return "rebuild missing EC shards";
     }
 
     @Override
     public String description() {
         return """
-                Rebuilds the missing shards of erasure-coded volumes. At least ten shards of a volume must exist.
+                Rebuilds the missing shards of erasure-coded volumes. Requires at least 10 surviving shards per volume.
                 Example: ec.rebuild -apply""";
     }
 
@@ -62,15 +62,15 @@ public final class EcRebuildCommand implements ShellCommand {
                     .map(volume -> new Row(volume.id().value(), Integer.bitCount(volume.missing()), volume.isReadable())).toList());
             return;
         }
-        if (!json) incomplete.forEach(volume -> run.out().println(volume + " lacks " + Integer.bitCount(volume.missing()) + " shards"));
+        if (!json) incomplete.forEach(volume -> run.out().println(volume + " is missing " + Integer.bitCount(volume.missing()) + " shards"));
         if (apply) {
             ShardRebuild rebuild = new ShardRebuild(EcCommands.context(run));
             EcCommands.eachVolume(run, "rebuilding", incomplete, VolumeShards::id, run.flags().integer("maxParallelization"),
                     volume -> rebuild.rebuild(cluster, volume));
-            if (incomplete.isEmpty() && !json) run.out().println("no shard is missing");
+            if (incomplete.isEmpty() && !json) run.out().println("no missing shards");
             return;
         }
-        run.out().println(incomplete.isEmpty() ? "no shard is missing" : "nothing was changed; -apply makes the shards");
+        run.out().println(incomplete.isEmpty() ? "no missing shards" : "dry run: no changes made; use -apply to rebuild the shards");
         List<String> lost = incomplete.stream().filter(volume -> !volume.isReadable()).map(VolumeShards::tooFewShards).toList();
         if (!lost.isEmpty()) throw new CommandException(String.join("; ", lost));
     }

@@ -25,11 +25,11 @@ import java.util.stream.Collectors;
 /** {@code ec.scrub}. */
 public final class EcScrubCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("volumeId", "", "only these volumes, with commas between them"),
-            Flag.text("node", "", "only shards on these volume servers, host:port with commas between them"),
-            Flag.text("mode", "local", "index, checksum, local (both of these), or full: reads every file from the shards"),
-            Flag.integer("maxParallelization", EcCommands.PARALLEL, "number of servers that work in parallel"),
-            Flag.toggle("details", false, "print the details of each damage")));
+            Flag.text("volumeId", "", "comma-separated ids of the volumes to scrub"),
+            Flag.text("node", "", "scrub only shards on these volume servers (comma-separated host:port)"),
+            Flag.text("mode", "local", "index, checksum, local (index and checksum), or full (reads every file from the shards)"),
+            Flag.integer("maxParallelization", EcCommands.PARALLEL, "number of servers to scrub in parallel"),
+            Flag.toggle("details", false, "print details of each corruption found")));
 
     @Override
     public String name() {
@@ -38,14 +38,14 @@ public final class EcScrubCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "find and repair damaged shards";
+        return "find and repair corrupt EC shards";
     }
 
     @Override
     public String description() {
         return """
-                Compares all shards with the checksums that were stored when the volume was encoded. Damaged parts are rebuilt
-                from other shards. Fails if some damage remains, or a server did not finish.
+                Verifies all shards against the checksums stored at encoding time. Corrupt ranges are rebuilt from the
+                other shards. Fails if any corruption remains or a server does not finish.
                 Examples: ec.scrub -details; ec.scrub -volumeId=7 -mode=full""";
     }
 
@@ -69,7 +69,7 @@ public final class EcScrubCommand implements ShellCommand {
         EcCluster cluster = EcCommands.require(() -> EcCommands.cluster(run));
         for (String node : nodes) {
             if (node.isEmpty() || cluster.servers().stream().anyMatch(server -> server.address().http().equals(node))) continue;
-            throw new CommandException("the cluster has no volume server " + node + "; volume.list shows those that are there");
+            throw new CommandException("volume server " + node + " not found; run volume.list to see the available servers");
         }
         Map<String, Part> parts = new TreeMap<>();
         for (VolumeShards volume : cluster.coded().values().stream().filter(EcCommands.selected("volumeId", run, cluster)).toList()) {
@@ -82,7 +82,7 @@ public final class EcScrubCommand implements ShellCommand {
             }
         }
         Collection<String> broken = new ArrayList<>();
-        try (Progress progress = run.progress("reading", "servers").of(parts.size(), 0)) {
+        try (Progress progress = run.progress("scrubbing", "servers").of(parts.size(), 0)) {
             EcCommands.each(List.copyOf(parts.values()), run.flags().integer("maxParallelization"), part -> {
                 scrub(run, part, mode, broken);
                 progress.add(1, 0);
@@ -94,7 +94,7 @@ public final class EcScrubCommand implements ShellCommand {
     private static void scrub(CommandRun run, Part part, VolumeScrubMode mode, Collection<String> broken) throws StepFailedException {
         ScrubEcVolumeRequest.Builder request = ScrubEcVolumeRequest.newBuilder().setMode(mode);
         part.volumes.forEach(volume -> request.addVolumeIds(volume.id().bits()));
-        ScrubEcVolumeResponse found = new VolumeServers(run.session().channels()).ask("look through its shards", part.server,
+        ScrubEcVolumeResponse found = new VolumeServers(run.session().channels()).ask("scrub its shards", part.server,
                 VolumeServers.LONG, stub -> stub.scrubEcVolume(request.build()));
         synchronized (broken) {
             run.out().println(part.server + ": " + found.getTotalVolumes() + " volumes with " + found.getTotalFiles() + " files, "

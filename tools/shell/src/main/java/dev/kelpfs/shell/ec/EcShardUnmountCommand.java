@@ -20,12 +20,12 @@ import java.util.List;
 /** {@code ec.shard.unmount}. */
 public final class EcShardUnmountCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("volumeId", "", "the erasure-coded volume"),
-            Flag.text("shardId", "", "numbers of shards with commas between them; 3@host:port if several servers have shard 3"),
-            Flag.toggle("delete", false, "delete their files too"),
-            Flag.toggle("ignoreInvalid", false, "pass over shards that are not there"),
-            Flag.toggle("apply", false, "do it; without it only the plan is shown"),
-            Flag.toggle("force", false, "the older name of -apply")));
+            Flag.text("volumeId", "", "id of the erasure-coded volume"),
+            Flag.text("shardId", "", "comma-separated shard ids; use 3@host:port if several servers hold shard 3"),
+            Flag.toggle("delete", false, "also delete the shard files"),
+            Flag.toggle("ignoreInvalid", false, "skip shards that do not exist"),
+            Flag.toggle("apply", false, "execute the plan; without this flag, do a dry run"),
+            Flag.toggle("force", false, "legacy alias for -apply")));
 
     @Override
     public String name() {
@@ -34,14 +34,14 @@ public final class EcShardUnmountCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "take single shards out of service";
+        return "take individual EC shards out of service";
     }
 
     @Override
     public String description() {
         return """
-                Has servers stop serving shards, as when their disk is to be replaced; a restart of the server serves them again. Refused if
-                the volume could not be read any more. Without -shardId it lists the shards with their servers.
+                Unmounts shards, e.g. before replacing a disk; restarting the server mounts them again. Rejected if
+                the volume would become unreadable. Without -shardId, lists the shards and their servers.
                 Example: ec.shard.unmount -volumeId=7 -shardId=3,5@10.0.0.4:8080 -apply""";
     }
 
@@ -62,7 +62,7 @@ public final class EcShardUnmountCommand implements ShellCommand {
         run.refuseArguments();
         VolumeId id = new VolumeId((int) VolumeIdFlags.one(run.required("volumeId")));
         VolumeShards volume = EcCommands.require(() -> EcCommands.cluster(run)).coded().get(id);
-        if (volume == null) throw new CommandException("there is no erasure-coded volume " + id);
+        if (volume == null) throw new CommandException("erasure-coded volume " + id + " not found");
         List<Shard> all = new ArrayList<>();
         volume.shards().forEach((server, bits) -> {
             for (int left = bits; left != 0; left &= left - 1) all.add(new Shard(Integer.numberOfTrailingZeros(left), server));
@@ -75,15 +75,14 @@ public final class EcShardUnmountCommand implements ShellCommand {
         List<Shard> chosen = chosen(run, all);
         long left = all.stream().filter(shard -> !chosen.contains(shard)).mapToInt(Shard::number).distinct().count();
         if (left < volume.ratio().data()) {
-            throw new CommandException(volume + " would have " + left + " shards left, and " + volume.ratio().data() + " are needed to read"
-                    + " it; ec.decode makes a plain volume of it");
+            throw new CommandException(volume + " would be left with " + left + " shards, but " + volume.ratio().data() + " are required to read it; use ec.decode to convert it to a regular volume");
         }
         boolean apply = EcCommands.applies(run);
         for (Shard shard : chosen) {
             if (apply) unmount(run, volume, shard);
-            run.out().println((apply ? "unmounted " : "would unmount ") + shard + (run.flags().isOn("delete") ? ", with its file" : ""));
+            run.out().println((apply ? "unmounted " : "would unmount ") + shard + (run.flags().isOn("delete") ? " (including its file)" : ""));
         }
-        if (!apply) run.out().println("nothing was changed; -apply does it");
+        if (!apply) run.out().println("dry run: no changes made; use -apply to execute the plan");
     }
 
     private static List<Shard> chosen(CommandRun run, List<Shard> all) throws CommandException {
@@ -92,9 +91,9 @@ public final class EcShardUnmountCommand implements ShellCommand {
             String wanted = text.strip();
             List<Shard> found = all.stream()
                     .filter(shard -> wanted.equals(String.valueOf(shard.number)) || wanted.equals(shard.toString())).toList();
-            if (found.size() > 1) throw new CommandException("several servers have shard " + wanted + "; choose one of " + found);
+            if (found.size() > 1) throw new CommandException("shard " + wanted + " is on multiple servers; choose one of " + found);
             if (found.isEmpty() && !run.flags().isOn("ignoreInvalid")) {
-                throw new CommandException("there is no shard " + wanted + "; there are " + all);
+                throw new CommandException("shard " + wanted + " not found; available shards: " + all);
             }
             chosen.addAll(found);
         }

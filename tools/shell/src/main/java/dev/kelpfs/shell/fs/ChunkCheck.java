@@ -35,7 +35,7 @@ public final class ChunkCheck {
      */
     public Optional<String> problem(FileChunk chunk) throws ServerCallException {
         Optional<FileId> id = ChunkIds.of(chunk);
-        if (id.isEmpty()) return Optional.of("\"" + chunk.getFileId() + "\" is no file id");
+        if (id.isEmpty()) return Optional.of("invalid file id \"" + chunk.getFileId() + "\"");
         List<ServerAddress> servers = holders(id.get().volume());
         if (servers.isEmpty()) return Optional.of("chunk " + id.get() + ": no server has volume " + id.get().volume());
         for (ServerAddress server : servers) {
@@ -50,10 +50,9 @@ public final class ChunkCheck {
                 VolumeNeedleStatusRequest.newBuilder().setVolumeId(id.volume().bits()).setNeedleId(id.key().bits()).build();
         try {
             VolumeNeedleStatusResponse status = session.volumeServers().ask(
-                    "status of chunk " + id, server, MasterRpc.SHORT, stub -> stub.volumeNeedleStatus(request));
+                    "status request for chunk " + id, server, MasterRpc.SHORT, stub -> stub.volumeNeedleStatus(request));
             if (status.getCookie() == id.cookie().bits()) return Optional.empty();
-            return Optional.of("chunk " + id + " at " + server + " is another file: its cookie is "
-                    + Integer.toHexString(status.getCookie()));
+            return Optional.of("chunk " + id + " on " + server + " belongs to a different file: its cookie is " + Integer.toHexString(status.getCookie()));
         } catch (ServerCallException refused) {
             String reason = String.valueOf(refused.getMessage());
             // Erasure-coded volumes do not support the needle status request, so the chunk is read.

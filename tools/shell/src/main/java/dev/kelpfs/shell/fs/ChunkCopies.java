@@ -52,7 +52,7 @@ final class ChunkCopies {
     }
 
     private FileChunk copyManifest(FileChunk manifest, int depth) throws IOException {
-        if (depth == DEEPEST) throw new IOException(path + " has a list of chunks inside of " + DEEPEST + " others");
+        if (depth == DEEPEST) throw new IOException(path + " has chunk manifests nested more than " + DEEPEST + " levels deep");
         List<FileChunk> listed = data.listedIn(manifest);
         List<FileChunk> now = copy(listed, depth + 1);
         long bytes = listed.stream().mapToLong(FileChunk::getSerializedSize).sum();

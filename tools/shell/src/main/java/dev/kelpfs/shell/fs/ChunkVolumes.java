@@ -59,7 +59,7 @@ final class ChunkVolumes {
     }
 
     private FileChunk renameListed(FileChunk manifest, int depth) throws IOException {
-        if (depth == DEEPEST) throw new IOException(path + " has a list of chunks inside of " + DEEPEST + " others");
+        if (depth == DEEPEST) throw new IOException(path + " has chunk manifests nested more than " + DEEPEST + " levels deep");
         List<FileChunk> listed = data.listedIn(manifest);
         List<FileChunk> now = rename(listed, depth + 1);
         if (!stores || now.equals(listed)) return manifest;

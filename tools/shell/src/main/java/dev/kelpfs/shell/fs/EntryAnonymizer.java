@@ -55,7 +55,7 @@ final class EntryAnonymizer {
             mac.init(key);
             return mac.doFinal(name.getBytes(StandardCharsets.UTF_8));
         } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("this Java runtime has no " + ALGORITHM, missing);
+            throw new IllegalStateException(ALGORITHM + " is not available in this Java runtime", missing);
         }
     }
 }

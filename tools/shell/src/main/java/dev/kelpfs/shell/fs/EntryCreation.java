@@ -57,7 +57,7 @@ final class EntryCreation {
      * @throws IOException if the file cannot be read, or the filer cannot be reached
      */
     void load(Path file, String prefix) throws CommandException, IOException {
-        try (UsedData used = usedData(); Progress progress = run.progress("creating", "names");
+        try (UsedData used = usedData(); Progress progress = run.progress("creating", "entries");
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             MetadataFile.read(file, progress, record -> {
                 if (!record.getDir().startsWith(prefix)) return;
@@ -78,21 +78,19 @@ final class EntryCreation {
         throwIfUnreachable();
         run.out().println("total " + directories + " directories, " + files + " files");
         if (!prefix.isEmpty() && directories + files + failed == 0) {
-            throw new CommandException("the file has nothing in a directory that begins with " + prefix);
+            throw new CommandException("the file contains no entries in directories starting with " + prefix);
         }
         if (withoutData > 0) {
-            run.err().println("the data of " + withoutData + " files is not on the volume servers, only their names are there: "
-                    + String.join("; ", lost) + (withoutData > lost.size() ? "; and others" : ""));
-            if (failed == 0) throw new CommandException(withoutData + " files cannot be read");
+            run.err().println("metadata was loaded for " + withoutData + " files whose data is missing from the volume servers: " + String.join("; ", lost) + (withoutData > lost.size() ? "; and more" : ""));
+            if (failed == 0) throw new CommandException(withoutData + " files are unreadable");
         }
         if (failed > 0) {
-            throw new CommandException(failed + " entries were not created: " + String.join("; ", failures)
-                    + (failed > failures.size() ? "; and others" : ""));
+            throw new CommandException("failed to create " + failed + " entries: " + String.join("; ", failures) + (failed > failures.size() ? "; and more" : ""));
         }
     }
 
     private UsedData usedData() throws IOException {
-        try (Progress progress = run.progress("reading names", "names")) {
+        try (Progress progress = run.progress("reading metadata", "entries")) {
             return new UsedData(filer, run.session().random(), progress);
         }
     }
@@ -100,14 +98,13 @@ final class EntryCreation {
     private void create(String directory, Entry entry, UsedData used) {
         try {
             if (used.isOfAnother(directory, entry)) {
-                failed(EntryWalk.join(directory, entry.getName()) + " was moved since: its data belongs to another file");
+                failed(EntryWalk.join(directory, entry.getName()) + " has been moved since it was saved; its data now belongs to another file");
             } else if (replaces(directory, entry)) {
                 created(directory, entry);
                 Optional<String> problem = checksData ? data.problem(entry) : Optional.empty();
                 if (problem.isPresent()) lost(EntryWalk.join(directory, entry.getName()) + " (" + problem.get() + ")");
             } else {
-                failed(EntryWalk.join(directory, entry.getName())
-                        + " was changed since, and stays as it is; delete it first to have the saved one");
+                failed(EntryWalk.join(directory, entry.getName()) + " has been modified since it was saved and was skipped;" + " delete it first to restore the saved version");
             }
         } catch (FilerException lost) {
             if (lost.reason() == FilerException.Reason.UNREACHABLE) unreachable(lost);

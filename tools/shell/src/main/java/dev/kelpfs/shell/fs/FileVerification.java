@@ -95,7 +95,7 @@ public final class FileVerification {
                 throw new IOException(cause.getMessage(), cause);
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
-                throw new IOException("the check was interrupted", stopped);
+                throw new IOException("verification was interrupted", stopped);
             }
         }
     }

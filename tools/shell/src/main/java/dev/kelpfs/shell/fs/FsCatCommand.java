@@ -19,19 +19,19 @@ public final class FsCatCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "print a file";
+        return "print a file's contents";
     }
 
     @Override
     public String description() {
         return """
-                Prints the content of files, byte by byte as it was stored.
+                Prints the contents of files exactly as stored.
                 Example: fs.cat /etc/seaweedfs/filer.conf""";
     }
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
-        if (run.arguments().isEmpty()) throw new CommandException("takes the path of a file");
+        if (run.arguments().isEmpty()) throw new CommandException("a file path is required");
         for (String argument : run.arguments()) {
             String path = Paths.resolve(run, argument);
             Entry entry = Paths.entry(run, path);
@@ -39,7 +39,7 @@ public final class FsCatCommand implements ShellCommand {
             boolean hasData = entry.getChunksCount() > 0 || !entry.getContent().isEmpty();
             if (entry.getIsDirectory() && !hasData) throw new CommandException(path + " is a directory");
             if (EntryContent.isEncryptedByGateway(entry)) {
-                throw new CommandException(path + " is encrypted by the S3 gateway, and can only be read there");
+                throw new CommandException(path + " is encrypted by the S3 gateway and can only be read through S3");
             }
             FilerClient filer = run.session().filer().client();
             try (InputStream in = filer.data().open(filer.withContent(path, entry))) {

@@ -20,13 +20,13 @@ public final class FsCdCommand implements ShellCommand {
 
     @Override
     public String description() {
-        return "Changes the directory to which relative paths belong; without a path, to the root.";
+        return "Changes the directory that relative paths resolve against. Without a path, changes to the root.";
     }
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
         String path = run.arguments().isEmpty() ? "/" : Paths.one(run);
-        if (!Selection.isDirectory(run.session().filer().client(), path)) throw new CommandException(path + " is no directory");
+        if (!Selection.isDirectory(run.session().filer().client(), path)) throw new CommandException(path + " is not a directory");
         run.session().filer().changeDirectory(path);
     }
 }

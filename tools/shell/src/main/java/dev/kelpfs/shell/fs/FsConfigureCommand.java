@@ -23,23 +23,23 @@ import java.util.function.Consumer;
 /** {@code fs.configure}. */
 public final class FsConfigureCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("locationPrefix", "", "path prefix of the rule, such as /logs/"),
-            Flag.text("collection", "", "collection of their data"),
-            Flag.text("replication", "", "copies, as in 001"),
-            Flag.text("ttl", "", "time to live, such as 30d"),
-            Flag.text("disk", "", "kind of disk: hdd, ssd, or a tag"),
-            Flag.text("dataCenter", "", "data center of new data"),
-            Flag.text("rack", "", "rack of new data"),
-            Flag.text("dataNode", "", "volume server of new data"),
+            Flag.text("locationPrefix", "", "path prefix that the rule applies to, e.g. /logs/"),
+            Flag.text("collection", "", "collection for new data"),
+            Flag.text("replication", "", "replication, e.g. 001"),
+            Flag.text("ttl", "", "TTL, e.g. 30d"),
+            Flag.text("disk", "", "disk type: hdd, ssd or a custom tag"),
+            Flag.text("dataCenter", "", "data center for new data"),
+            Flag.text("rack", "", "rack for new data"),
+            Flag.text("dataNode", "", "volume server for new data"),
             Flag.toggle("fsync", false, "acknowledge writes only after an fsync"),
-            Flag.toggle("readOnly", false, "refuse changes"),
-            Flag.toggle("worm", false, "files cannot be changed once they are written"),
-            Flag.unsigned("wormGracePeriod", 0, "seconds until a file can no longer be changed"),
-            Flag.unsigned("wormRetentionTime", 0, "seconds for which it cannot be changed; 0 for ever"),
-            Flag.unsigned("maxFileNameLength", 0, "longest name in bytes; 0 for the usual limit"),
-            Flag.unsigned("volumeGrowthCount", 0, "number of volumes to create at once; a multiple of the number of replicas"),
-            Flag.toggle("delete", false, "remove the rule"),
-            Flag.toggle("apply", false, "store the changed rules")));
+            Flag.toggle("readOnly", false, "reject writes"),
+            Flag.toggle("worm", false, "write once, read many: files are immutable once written"),
+            Flag.unsigned("wormGracePeriod", 0, "seconds before a new file becomes immutable"),
+            Flag.unsigned("wormRetentionTime", 0, "seconds that a file stays immutable; 0 means forever"),
+            Flag.unsigned("maxFileNameLength", 0, "maximum file name length in bytes; 0 uses the default"),
+            Flag.unsigned("volumeGrowthCount", 0, "number of volumes to create at a time; must be a multiple of the replica count"),
+            Flag.toggle("delete", false, "delete the rule"),
+            Flag.toggle("apply", false, "save the changes")));
 
     @Override
     public String name() {
@@ -48,15 +48,15 @@ public final class FsConfigureCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "show or change the rules for paths";
+        return "show or change path-specific storage rules";
     }
 
     @Override
     public String description() {
         return """
-                Shows the rules that say where the data of paths is stored and what is allowed there. With -locationPrefix one
-                rule is changed: the given flags replace their old values, the others stay. A rule applies to every path that
-                begins with its prefix. Changes are stored only with -apply, and take effect immediately.
+                Shows the rules that control data placement and write restrictions per path. With -locationPrefix, updates one
+                rule: the given flags are overwritten and the rest are kept. A rule applies to every path that
+                starts with its prefix. Changes are saved only with -apply, and take effect immediately.
                 Example: fs.configure -locationPrefix=/logs/ -collection=logs -ttl=30d -apply""";
     }
 
@@ -71,19 +71,19 @@ public final class FsConfigureCommand implements ShellCommand {
         FilerClient filer = run.session().filer().client();
         String prefix = run.flags().text("locationPrefix");
         boolean isChanging = run.flags().changed().stream().anyMatch(flag -> !flag.name().equals("locationPrefix"));
-        if (prefix.isEmpty() && isChanging) throw new CommandException("-locationPrefix is missing: it names the rule to change");
+        if (prefix.isEmpty() && isChanging) throw new CommandException("-locationPrefix is required to select the rule to change");
         boolean isDeleting = run.flags().isOn("delete");
         PathRulesText.Change change = rules -> prefix.isEmpty() ? rules : changed(run, rules, prefix, isDeleting);
         boolean applies = run.flags().isOn("apply");
         FilerConf rules = applies ? PathRulesText.change(filer, change) : change.of(PathRulesText.read(filer));
         run.out().println(PathRulesText.text(rules));
         if (!prefix.isEmpty() && !isDeleting) warnOfPlacement(run, run.flags().text("replication"));
-        if (!applies && !prefix.isEmpty()) run.err().println("nothing is stored; -apply does that");
+        if (!applies && !prefix.isEmpty()) run.err().println("dry run: no changes saved; use -apply to save them");
     }
 
     private static FilerConf changed(CommandRun run, FilerConf rules, String prefix, boolean isDeleting) throws CommandException {
         if (isDeleting && rules.getLocationsList().stream().noneMatch(rule -> rule.getLocationPrefix().equals(prefix))) {
-            throw new CommandException("there is no rule for " + prefix + "; fs.configure without flags lists them");
+            throw new CommandException("no rule found for " + prefix + "; run fs.configure without flags to list the rules");
         }
         return PathRulesText.with(rules, prefix, isDeleting ? Optional.empty() : Optional.of(changed(run, rules, prefix)));
     }
@@ -93,8 +93,7 @@ public final class FsConfigureCommand implements ShellCommand {
         if (replication.isEmpty()) return;
         ClusterView cluster = ClusterView.of(ClusterTopology.response(run.session().masters()).getTopologyInfo(), Set.of());
         PlacementFit.shortfall(ReplicaPlacement.parse(replication), cluster.servers()).ifPresent(reason ->
-                run.err().println("warning: nothing can be stored there yet: " + reason
-                        + "; start volume servers, or change -replication"));
+                run.err().println("warning: writes to this path will fail for now: " + reason + "; add volume servers or change -replication"));
     }
 
     private static PathConf changed(CommandRun run, FilerConf rules, String prefix) throws CommandException {
@@ -127,17 +126,16 @@ public final class FsConfigureCommand implements ShellCommand {
 
     private static PathConf checked(PathConf rule) throws CommandException {
         if (!rule.getLocationPrefix().startsWith("/")) {
-            throw new CommandException("-locationPrefix begins with a slash, got \"" + rule.getLocationPrefix() + "\"");
+            throw new CommandException("-locationPrefix must start with a slash, got \"" + rule.getLocationPrefix() + "\"");
         }
         if (rule.getLocationPrefix().startsWith("/buckets/") && !rule.getCollection().isEmpty()) {
-            throw new CommandException("each bucket has a collection of its own, so -collection cannot be set below /buckets/");
+            throw new CommandException("-collection cannot be set under /buckets/, because each bucket has a dedicated collection");
         }
         try {
             Ttl.parse(rule.getTtl());
             int copies = rule.getReplication().isEmpty() ? 1 : ReplicaPlacement.parse(rule.getReplication()).copies();
             if (rule.getVolumeGrowthCount() % copies != 0) {
-                throw new CommandException("-volumeGrowthCount must be a multiple of " + copies + ", the number of copies, got "
-                        + rule.getVolumeGrowthCount());
+                throw new CommandException("-volumeGrowthCount must be a multiple of the replica count (" + copies + "), got " + rule.getVolumeGrowthCount());
             }
         } catch (IllegalArgumentException wrong) {
             throw new CommandException(String.valueOf(wrong.getMessage()));

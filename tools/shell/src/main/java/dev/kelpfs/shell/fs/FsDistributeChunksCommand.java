@@ -32,9 +32,9 @@ public final class FsDistributeChunksCommand implements ShellCommand {
     private static final String IN_TURNS = "round-robin";
 
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("path", "", "the file"),
-            Flag.unsigned("nodes", 0, "number of volume servers; 0 for all"),
-            Flag.text("mode", EVEN, EVEN + ": as many chunks on each server; " + IN_TURNS + ": each chunk on the next server"),
+            Flag.text("path", "", "path of the file"),
+            Flag.unsigned("nodes", 0, "number of volume servers to use; 0 means all"),
+            Flag.text("mode", EVEN, EVEN + ": equal number of chunks per server; " + IN_TURNS + ": consecutive chunks on consecutive servers"),
             Flag.toggle("apply", false, "move the chunks")));
 
     @Override
@@ -44,15 +44,15 @@ public final class FsDistributeChunksCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "spread the data of a file over the volume servers";
+        return "distribute a file's chunks across volume servers";
     }
 
     @Override
     public String description() {
         return """
-                Moves chunks of one large file, so that many readers at the same time use all volume servers. Of a volume with
-                several replicas, one server counts. Prints how many chunks each server has and would have; -apply moves them. The file
-                can be read all the time.
+                Moves the chunks of one large file so that concurrent reads are spread across all volume servers. A replicated
+                volume counts toward one of its servers. Prints the current and planned chunk count per server; -apply moves
+                the chunks. The file stays readable throughout.
                 Example: lock; fs.distributeChunks -path=/models/large.bin -apply""";
     }
 
@@ -71,7 +71,7 @@ public final class FsDistributeChunksCommand implements ShellCommand {
             if (!chunk.getIsChunkManifest()) chunks.add(chunk);
         });
         chunks.sort(Comparator.comparingLong(FileChunk::getOffset));
-        if (chunks.size() < 2) throw new CommandException(path + " has " + chunks.size() + " chunks; there is nothing to spread");
+        if (chunks.size() < 2) throw new CommandException(path + " has " + chunks.size() + " chunks; nothing to distribute");
         List<ReplicatedVolume> volumes =
                 ClusterView.of(ClusterTopology.response(run.session().masters()).getTopologyInfo(), Set.of()).volumes();
         List<String> owners = new ArrayList<>();
@@ -89,12 +89,12 @@ public final class FsDistributeChunksCommand implements ShellCommand {
         long most = run.flags().unsigned("nodes");
         if (most > 0 && most < servers.size()) servers = servers.subList(0, (int) most);
         if (servers.size() < 2) {
-            throw new CommandException("at least two volume servers with writable volumes of this kind are needed, got " + servers);
+            throw new CommandException("at least two volume servers with compatible writable volumes are required, got " + servers);
         }
         String mode = run.flags().text("mode");
         if (mode.equals(EVEN)) return ChunkSpread.even(owners, servers);
         if (mode.equals(IN_TURNS)) return ChunkSpread.inTurns(owners.size(), servers);
-        throw new CommandException("-mode is " + EVEN + " or " + IN_TURNS + ", got \"" + mode + "\"");
+        throw new CommandException("-mode must be " + EVEN + " or " + IN_TURNS + ", got \"" + mode + "\"");
     }
 
     private static void print(CommandRun run, List<String> owners, List<String> wanted) {
@@ -103,7 +103,7 @@ public final class FsDistributeChunksCommand implements ShellCommand {
         wanted.forEach(owner -> counts.computeIfAbsent(owner, same -> new int[2])[1]++);
         counts.forEach((server, count) -> run.out().println(server + " has " + count[0] + " chunks => " + count[1]));
         if (owners.equals(wanted)) run.out().println("nothing to do");
-        else if (!run.flags().isOn("apply")) run.out().println("nothing is moved; -apply does that");
+        else if (!run.flags().isOn("apply")) run.out().println("dry run: no chunks moved; use -apply to move them");
     }
 
     private static void move(
@@ -118,13 +118,13 @@ public final class FsDistributeChunksCommand implements ShellCommand {
         }
         FilerClient filer = run.session().filer().client();
         int count = EntryChunks.move(filer, Selection.parent(path), file, chunk -> Optional.ofNullable(moved.get(chunk)))
-                .orElseThrow(() -> new CommandException(path + " was changed meanwhile; run the command again"));
+                .orElseThrow(() -> new CommandException(path + " was modified concurrently; run the command again"));
         run.out().println("moved " + count + " chunks");
     }
 
     private static ReplicatedVolume volume(List<ReplicatedVolume> volumes, FileChunk chunk) throws CommandException {
         VolumeId id = ChunkIds.of(chunk).map(FileId::volume)
-                .orElseThrow(() -> new CommandException("\"" + chunk.getFileId() + "\" is no file id"));
+                .orElseThrow(() -> new CommandException("invalid file id \"" + chunk.getFileId() + "\""));
         return volumes.stream().filter(volume -> volume.id().equals(id)).findFirst()
                 .orElseThrow(() -> new CommandException("no connected server has volume " + id));
     }

@@ -30,8 +30,8 @@ public final class FsDuCommand implements ShellCommand {
     @Override
     public String description() {
         return """
-                Counts chunks and bytes of all files below a directory. If the path is not a directory, it is a prefix: each entry
-                whose name begins with it is counted.
+                Counts the chunks and bytes of all files under a directory. If the path is not a directory, it is treated
+                as a prefix, and each matching entry is counted.
                 Example: fs.du /pictures""";
     }
 
@@ -46,7 +46,7 @@ public final class FsDuCommand implements ShellCommand {
         FilerClient filer = run.session().filer().client();
         String path = Paths.oneOrCurrent(run);
         Selection selection = Selection.of(filer, path);
-        try (Progress progress = run.progress("reading", "names")) {
+        try (Progress progress = run.progress("scanning", "entries")) {
             print(run, json, path, selection, new EntryWalk(filer, progress));
         }
     }

@@ -17,8 +17,8 @@ import java.util.List;
 /** {@code fs.log.purge}. */
 public final class FsLogPurgeCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.unsigned("daysAgo", 365, "keep the days that were changed since"),
-            Flag.toggle("v", false, "print each day that is deleted")));
+            Flag.unsigned("daysAgo", 365, "keep logs modified within this many days"),
+            Flag.toggle("v", false, "print each deleted daily directory")));
     private static final String LOG = "/topics/.system/log";
     private static final long MAX_DAYS = 100_000;
 
@@ -29,15 +29,15 @@ public final class FsLogPurgeCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "delete old files of changes";
+        return "purge old metadata change logs";
     }
 
     @Override
     public String description() {
         return """
-                Filers of SeaweedFS keep their log of changes as files, a directory for each day, and never delete them; this command does.
-                Filers of Kelp need no such command: they keep the changes of the last 30 days in their store. Use it for what a filer of
-                SeaweedFS has left.
+                SeaweedFS filers store their change log as files, one directory per day, and never delete them. Use this
+                command to purge logs left behind by SeaweedFS. Kelp filers do not need it: they retain the last 30 days
+                of changes in their metadata store.
                 Example: fs.log.purge -daysAgo=7""";
     }
 
@@ -51,7 +51,7 @@ public final class FsLogPurgeCommand implements ShellCommand {
         run.refuseArguments();
         long days = run.flags().unsigned("daysAgo");
         if (days < 0 || days > MAX_DAYS) {
-            throw new CommandException("-daysAgo is 0 to " + MAX_DAYS + ", got " + Long.toUnsignedString(days));
+            throw new CommandException("-daysAgo must be between 0 and " + MAX_DAYS + ", got " + Long.toUnsignedString(days));
         }
         long since = run.session().clock().instant().minus(Duration.ofDays(days)).getEpochSecond();
         FilerClient filer = run.session().filer().client();
@@ -64,7 +64,7 @@ public final class FsLogPurgeCommand implements ShellCommand {
                     .setDirectory(LOG).setName(day).setIsRecursive(true).setIsDeleteData(true).build());
             if (run.flags().isOn("v")) run.out().println("deleted " + EntryWalk.join(LOG, day));
         }
-        run.out().println("deleted the changes of " + old.size() + " days");
+        run.out().println("deleted " + old.size() + " days of change logs");
     }
 
     private static boolean isOld(Entry day, long sinceEpochSeconds) {

@@ -20,7 +20,7 @@ import java.util.Locale;
 public final class FsLsCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.toggle("l", false, "long format: mode, number of chunks, owner, group, size and path"),
-            Flag.toggle("a", false, "also names that begin with a dot"),
+            Flag.toggle("a", false, "include names that start with a dot"),
             CommandRun.FORM));
 
     @Override
@@ -36,8 +36,8 @@ public final class FsLsCommand implements ShellCommand {
     @Override
     public String description() {
         return """
-                Lists the entries of a directory, or those whose names begin with the last part of the path. Names that begin
-                with a dot are listed with -a only.
+                Lists a directory, or the entries whose names start with the last path segment. Names that start
+                with a dot are hidden unless -a is given.
                 Example: fs.ls -l /pictures/2026""";
     }
 

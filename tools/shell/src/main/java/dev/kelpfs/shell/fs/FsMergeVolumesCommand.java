@@ -26,10 +26,10 @@ import java.util.Set;
 /** {@code fs.mergeVolumes}. */
 public final class FsMergeVolumesCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("dir", "/", "only files below this directory"),
-            Flag.text("fromVolumeId", "", "the volume to empty; empty for all light ones"),
-            Flag.text("toVolumeId", "", "the volumes for its data, comma separated"),
-            Flag.text("collection", "*", "only volumes of this collection; _default is the one without a name"),
+            Flag.text("dir", "/", "process only files under this directory"),
+            Flag.text("fromVolumeId", "", "source volume to drain; defaults to all underused volumes"),
+            Flag.text("toVolumeId", "", "comma-separated target volume ids"),
+            Flag.text("collection", "*", "merge only volumes in this collection; use _default for the unnamed collection"),
             Flag.toggle("apply", false, "move the data")));
 
     @Override
@@ -39,15 +39,15 @@ public final class FsMergeVolumesCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "move the data of light volumes into others";
+        return "merge underused volumes into other volumes";
     }
 
     @Override
     public String description() {
         return """
-                Empties light volumes: each is merged into a heavier one with the same collection, replication and time to live. Prints
-                the plan; -apply executes it. A file refers to its data in the new volume before the old data is deleted, so it can be read
-                all the time. Afterwards volume.deleteEmpty removes the volumes.
+                Drains underused volumes by merging each into a fuller one with the same collection, replication and TTL.
+                Prints the plan; -apply executes it. Files stay readable, because each is updated to point at the new volume
+                before its old data is deleted. Afterwards, run volume.deleteEmpty to remove the drained volumes.
                 Examples: fs.mergeVolumes; lock; fs.mergeVolumes -fromVolumeId=3 -toVolumeId=5,6 -apply""";
     }
 
@@ -63,30 +63,29 @@ public final class FsMergeVolumesCommand implements ShellCommand {
         List<String> plan = merge.describe();
         plan.forEach(run.out()::println);
         if (plan.isEmpty() && !run.flags().text("fromVolumeId").isEmpty()) {
-            throw new CommandException("these volumes cannot be merged: they need the same collection, replication, time to live and disk"
-                    + " type, and room for the files");
+            throw new CommandException("cannot merge these volumes: they must have the same collection, replication, TTL and disk" + " type, and enough free space");
         }
-        if (plan.isEmpty()) run.out().println("no volume can be merged into another one");
-        else if (!run.flags().isOn("apply")) run.out().println("nothing is moved; -apply does that");
+        if (plan.isEmpty()) run.out().println("no volumes can be merged");
+        else if (!run.flags().isOn("apply")) run.out().println("dry run: no data moved; use -apply to move it");
         if (plan.isEmpty() || !run.flags().isOn("apply")) return;
         run.requireLock();
         FilerClient filer = run.session().filer().client();
         String top = Paths.resolve(run, run.flags().text("dir"));
-        if (!top.equals("/") && filer.find(top).isEmpty()) throw new CommandException("there is no directory " + top);
+        if (!top.equals("/") && filer.find(top).isEmpty()) throw new CommandException("directory " + top + " not found");
         long[] moved = new long[1];
         List<String> left = new ArrayList<>();
         EntryWalk.Visitor mover = (directory, entry) -> {
             if (!run.holdsLock()) throw new IOException(run.lockLost());
             String path = EntryWalk.join(directory, entry.getName());
-            if (!entry.getHardLinkId().isEmpty() && hasDataIn(filer, entry, merge)) left.add(path + ": it has several names");
+            if (!entry.getHardLinkId().isEmpty() && hasDataIn(filer, entry, merge)) left.add(path + ": file has hard links");
             else move(filer, directory, entry, merge).ifPresentOrElse(
-                    count -> moved[0] += count, () -> left.add(path + ": it was changed meanwhile; run the command again"));
+                    count -> moved[0] += count, () -> left.add(path + ": modified concurrently; run the command again"));
         };
-        try (Progress progress = run.progress("reading", "names")) {
+        try (Progress progress = run.progress("scanning", "entries")) {
             new EntryWalk(filer, progress).below(top, mover);
         }
         run.out().println("moved " + moved[0] + " chunks");
-        if (!left.isEmpty()) throw new CommandException("left alone: " + String.join("; ", left));
+        if (!left.isEmpty()) throw new CommandException("skipped: " + String.join("; ", left));
     }
 
     private static boolean hasDataIn(FilerClient filer, Entry entry, VolumeMerge merge) throws IOException {
@@ -112,7 +111,7 @@ public final class FsMergeVolumesCommand implements ShellCommand {
                 || volume.collection().text().equals(collection.equals("_default") ? "" : collection)).toList();
         String from = run.flags().text("fromVolumeId");
         String to = run.flags().text("toVolumeId");
-        if (from.isEmpty() && !to.isEmpty()) throw new CommandException("-toVolumeId needs -fromVolumeId, the volume to empty");
+        if (from.isEmpty() && !to.isEmpty()) throw new CommandException("-toVolumeId requires -fromVolumeId");
         if (from.isEmpty()) return VolumeMerge.light(wanted, limit);
         ReplicatedVolume source = volume(wanted, from);
         List<ReplicatedVolume> targets = new ArrayList<>();
@@ -125,7 +124,7 @@ public final class FsMergeVolumesCommand implements ShellCommand {
         try {
             VolumeId id = VolumeId.parse(text.strip());
             return all.stream().filter(volume -> volume.id().equals(id)).findFirst()
-                    .orElseThrow(() -> new CommandException("there is no volume " + id));
+                    .orElseThrow(() -> new CommandException("volume " + id + " not found"));
         } catch (IllegalArgumentException wrong) {
             throw new CommandException(String.valueOf(wrong.getMessage()));
         }

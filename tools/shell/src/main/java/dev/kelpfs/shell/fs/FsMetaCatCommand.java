@@ -19,13 +19,13 @@ public final class FsMetaCatCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "print the metadata of an entry";
+        return "print an entry's metadata";
     }
 
     @Override
     public String description() {
         return """
-                Prints an entry as JSON, as the filer keeps it: attributes, chunks, extended attributes.
+                Prints the stored entry as JSON, including its attributes, chunks and extended attributes.
                 Example: fs.meta.cat /pictures/photo.jpg""";
     }
 

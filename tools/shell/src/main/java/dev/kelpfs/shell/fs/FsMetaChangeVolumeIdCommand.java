@@ -24,12 +24,12 @@ import java.util.Optional;
 /** {@code fs.meta.changeVolumeId}. */
 public final class FsMetaChangeVolumeIdCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("dir", "/", "only files below this directory"),
-            Flag.text("mapping", "", "file with a line such as 1 => 2 for each volume"),
-            Flag.text("fromVolumeId", "", "the old id, instead of -mapping"),
-            Flag.text("toVolumeId", "", "the new id, instead of -mapping"),
-            Flag.toggle("apply", false, "store the changed entries"),
-            Flag.toggle("force", false, "also if the data is not in the new volume")));
+            Flag.text("dir", "/", "process only files under this directory"),
+            Flag.text("mapping", "", "mapping file with one line per volume, e.g. 1 => 2"),
+            Flag.text("fromVolumeId", "", "old volume id; alternative to -mapping"),
+            Flag.text("toVolumeId", "", "new volume id; alternative to -mapping"),
+            Flag.toggle("apply", false, "save the updated entries"),
+            Flag.toggle("force", false, "update entries even if their data is missing from the new volume")));
 
     @Override
     public String name() {
@@ -38,15 +38,15 @@ public final class FsMetaChangeVolumeIdCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "change the volume ids in entries";
+        return "change the volume ids in file metadata";
     }
 
     @Override
     public String description() {
         return """
-                For volumes that were given another id, for example because they came from another cluster: changes that id in all entries
-                below a directory. Only prints the files unless -apply is given. Before an entry is changed, its data is looked for in
-                the new volume; the data in the old one, if there is any, is deleted after it.
+                Rewrites volume ids in all entries under a directory, for volumes that were renumbered, e.g. when imported
+                from another cluster. Without -apply, only lists the affected files. Before updating an entry, verifies that
+                its data exists in the new volume; any data in the old volume is deleted afterwards.
                 Example: fs.meta.changeVolumeId -dir=/pictures -fromVolumeId=3 -toVolumeId=17 -apply""";
     }
 
@@ -82,17 +82,17 @@ public final class FsMetaChangeVolumeIdCommand implements ShellCommand {
                 return;
             }
             if (isApplied && !apply(filer, directory, entry, volumes)) {
-                counts.left.add(path + ": it was changed meanwhile; run the command again");
+                counts.left.add(path + ": modified concurrently; run the command again");
                 return;
             }
             run.out().println(path);
             counts.changed++;
         };
-        try (Progress progress = run.progress("reading", "names")) {
+        try (Progress progress = run.progress("scanning", "entries")) {
             new EntryWalk(filer, progress).below(top, change);
         }
-        run.out().println(counts.changed + (isApplied ? " files are changed" : " files would be changed; -apply does that"));
-        if (!counts.left.isEmpty()) throw new CommandException("left alone: " + String.join("; ", counts.left));
+        run.out().println(counts.changed + (isApplied ? " files updated" : " files would be updated; use -apply to update them"));
+        if (!counts.left.isEmpty()) throw new CommandException("skipped: " + String.join("; ", counts.left));
     }
 
     private interface Renaming {
@@ -105,7 +105,7 @@ public final class FsMetaChangeVolumeIdCommand implements ShellCommand {
             renaming.run();
             return Optional.empty();
         } catch (IOException unreadable) {
-            return Optional.of("its list of chunks cannot be read: " + unreadable.getMessage());
+            return Optional.of("cannot read its chunk manifest: " + unreadable.getMessage());
         }
     }
 
@@ -139,14 +139,14 @@ public final class FsMetaChangeVolumeIdCommand implements ShellCommand {
         String from = run.flags().text("fromVolumeId");
         String to = run.flags().text("toVolumeId");
         boolean isPair = !from.isEmpty() && !to.isEmpty();
-        if (file.isEmpty() != isPair) throw new CommandException("takes either -mapping, or both -fromVolumeId and -toVolumeId");
+        if (file.isEmpty() != isPair) throw new CommandException("specify either -mapping, or both -fromVolumeId and -toVolumeId");
         List<String> lines = isPair ? List.of(from + " => " + to) : Files.readAllLines(LocalPath.of(file), StandardCharsets.UTF_8);
         Map<Integer, Integer> volumes = new HashMap<>();
         for (String line : lines) {
             if (line.isBlank()) continue;
             String[] ids = line.split("=>", -1);
             try {
-                if (ids.length != 2) throw new IllegalArgumentException("a line such as 1 => 2 is expected, got \"" + line + "\"");
+                if (ids.length != 2) throw new IllegalArgumentException("expected a line such as 1 => 2, got \"" + line + "\"");
                 volumes.put(VolumeId.parse(ids[0].strip()).bits(), VolumeId.parse(ids[1].strip()).bits());
             } catch (IllegalArgumentException wrong) {
                 throw new CommandException(String.valueOf(wrong.getMessage()));

@@ -13,10 +13,10 @@ import java.util.List;
 /** {@code fs.meta.load}. */
 public final class FsMetaLoadCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("dirPrefix", "", "only entries whose directory has this prefix"),
+            Flag.text("dirPrefix", "", "load only entries whose directory has this prefix"),
             Flag.toggle("v", true, "print each path"),
-            Flag.toggle("check", true, "ask the volume servers whether they have the data of each file"),
-            Flag.integer("concurrency", 1, "number of files that are created at the same time")));
+            Flag.toggle("check", true, "verify that each file's data exists on the volume servers"),
+            Flag.integer("concurrency", 1, "number of files to create concurrently")));
     private static final int MAX_CONCURRENT = 256;
 
     @Override
@@ -26,16 +26,16 @@ public final class FsMetaLoadCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "create entries from a file with metadata";
+        return "restore entries from a metadata file";
     }
 
     @Override
     public String description() {
         return """
-                Creates the entries of a file that fs.meta.save has written, and replaces those that exist, but for files that were
-                changed since, or moved: two files with the same data would both lose it when one is deleted. So all names of the filer are
-                read first. Only metadata is in the file: files whose data is not on the volume servers any more are named. An entry that
-                cannot be created is reported and does not stop the others.
+                Restores the entries in a file written by fs.meta.save, overwriting existing ones. Files that have since been
+                modified or moved are skipped, because if two files shared data, deleting one would destroy both; to detect
+                this, all of the filer's metadata is scanned first. Only metadata is restored; files whose data is no longer
+                on the volume servers are reported. A failed entry is reported and does not stop the others.
                 Example: fs.meta.load -dirPrefix=/pictures pictures.meta.gz""";
     }
 
@@ -46,10 +46,10 @@ public final class FsMetaLoadCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
-        if (run.arguments().size() != 1) throw new CommandException("takes the file with the metadata");
+        if (run.arguments().size() != 1) throw new CommandException("expected one argument: the metadata file");
         long atOnce = run.flags().integer("concurrency");
         if (atOnce < 1 || atOnce > MAX_CONCURRENT) {
-            throw new CommandException("-concurrency must be 1 to " + MAX_CONCURRENT + ", got " + atOnce);
+            throw new CommandException("-concurrency must be between 1 and " + MAX_CONCURRENT + ", got " + atOnce);
         }
         new EntryCreation(run, (int) atOnce).load(LocalPath.of(run.arguments().getFirst()), run.flags().text("dirPrefix"));
     }

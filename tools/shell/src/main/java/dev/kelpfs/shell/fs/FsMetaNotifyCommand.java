@@ -24,15 +24,15 @@ public final class FsMetaNotifyCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "tell the queues of notification.toml of files that are there already";
+        return "send events for existing files to the queues in notification.toml";
     }
 
     @Override
     public String description() {
         return """
-                Sends an event for each file and directory below a path, as if it had just been created, to all queues that
-                notification.toml of this machine enables. A filer tells its queues of changes only, so a new receiver knows nothing
-                of older files. Directories with keys and passwords are left out.
+                Sends a create event for each file and directory under a path to all queues enabled in the local
+                notification.toml. Filers publish only changes, so use this to backfill a new consumer with
+                existing files. Directories that hold credentials are skipped.
                 Example: fs.meta.notify /pictures""";
     }
 
@@ -53,11 +53,10 @@ public final class FsMetaNotifyCommand implements ShellCommand {
             }
             run.out().println("total " + told.directories() + " directories, " + told.files() + " files");
             if (told.outage().isPresent()) {
-                throw new CommandException("the others were not sent: " + told.outage().get().getMessage());
+                throw new CommandException("the remaining events were not sent: " + told.outage().get().getMessage());
             }
             if (told.refusals() > 0) {
-                throw new CommandException(told.refusals() + " were refused: " + String.join("; ", told.refused())
-                        + (told.refusals() > told.refused().size() ? "; and others" : ""));
+                throw new CommandException(told.refusals() + " events were rejected: " + String.join("; ", told.refused()) + (told.refusals() > told.refused().size() ? "; and more" : ""));
             }
         } finally {
             queues.forEach(NotificationQueue::close);
@@ -68,8 +67,7 @@ public final class FsMetaNotifyCommand implements ShellCommand {
         try {
             List<NotificationQueue> queues = NotificationSettings.open(run.session().notifications().get());
             if (!queues.isEmpty()) return queues;
-            throw new CommandException("no queue is enabled; put the notification.toml of the filer where this program finds it"
-                    + " (weed scaffold -config=notification says where)");
+            throw new CommandException("no queue is enabled; copy the filer's notification.toml to a configuration directory on this" + " host (see weed scaffold -config=notification)");
         } catch (ConfigurationException wrong) {
             throw new CommandException(String.valueOf(wrong.getMessage()));
         }

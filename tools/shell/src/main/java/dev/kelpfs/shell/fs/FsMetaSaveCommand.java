@@ -20,11 +20,11 @@ import java.util.List;
 /** {@code fs.meta.save}. */
 public final class FsMetaSaveCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("o", "", "the file; empty for one named after the filer and the time; compressed if it ends in .gz"),
+            Flag.text("o", "", "output file, compressed if it ends in .gz; defaults to a name based on the filer address and" + " time"),
             Flag.toggle("v", false, "print each path"),
-            Flag.toggle("chunks", true, "with the ids of the data")
-                    .unneeded("they are always saved, as files could not be read without them"),
-            Flag.toggle("obfuscate", false, "replace names of files and leave out contents, for somebody who looks for a fault")));
+            Flag.toggle("chunks", true, "include chunk ids")
+                    .unneeded("chunk ids are always saved, because files are unreadable without them"),
+            Flag.toggle("obfuscate", false, "obfuscate file names and omit contents, so the file can be shared for debugging")));
     /** Filers of SeaweedFS keep their log of changes here; it is not saved, as it has no files of users. */
     private static final String SYSTEM_LOG = "/topics/.system/log";
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
@@ -36,15 +36,15 @@ public final class FsMetaSaveCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "save the metadata of a directory to a file";
+        return "save a directory's metadata to a file";
     }
 
     @Override
     public String description() {
         return """
-                Writes the entries at and below a path to a file of this machine, without their data. fs.meta.load restores them,
-                also in a filer with another store; the data must still be on the volume servers. The file contains the keys of
-                encrypted data and the secrets of gateways, so protect it accordingly. Only its owner may read it.
+                Writes the metadata of a path and everything under it to a local file. fs.meta.load restores it, even to a
+                filer with a different store, as long as the data is still on the volume servers. The file contains
+                encryption keys and gateway secrets, so protect it accordingly. It is readable only by its owner.
                 Example: fs.meta.save -o=pictures.meta.gz /pictures""";
     }
 
@@ -62,7 +62,7 @@ public final class FsMetaSaveCommand implements ShellCommand {
         Path file = LocalPath.of(given.isEmpty()
                 ? current.address().http() + "-" + TIME.format(run.session().clock().instant()) + ".meta.gz" : given);
         long[] count = new long[2];
-        try (Progress progress = run.progress("saving", "names")) {
+        try (Progress progress = run.progress("saving", "entries")) {
             save(run, filer, path, file, count, progress);
         }
         run.out().println("total " + count[0] + " directories, " + count[1] + " files");
@@ -82,7 +82,7 @@ public final class FsMetaSaveCommand implements ShellCommand {
                 if (run.flags().isOn("v")) run.out().println(EntryWalk.join(directory, entry.getName()));
             };
             if (!path.equals("/")) {
-                save.visit(Selection.parent(path), filer.find(path).orElseThrow(() -> new IOException("there is no " + path)));
+                save.visit(Selection.parent(path), filer.find(path).orElseThrow(() -> new IOException(path + " not found")));
             }
             if (Selection.isDirectory(filer, path)) new EntryWalk(filer, progress).below(path, save);
         });

@@ -27,13 +27,13 @@ public final class FsMkdirCommand implements ShellCommand {
     @Override
     public String description() {
         return """
-                Creates directories and their missing parents. A directory that exists already is not an error.
+                Creates directories and any missing parents. It is not an error if a directory already exists.
                 Example: fs.mkdir /pictures/2026""";
     }
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
-        if (run.arguments().isEmpty()) throw new CommandException("takes the path of a directory");
+        if (run.arguments().isEmpty()) throw new CommandException("a directory path is required");
         FilerClient filer = run.session().filer().client();
         for (String argument : run.arguments()) {
             String path = Paths.resolve(run, argument);
@@ -56,7 +56,7 @@ public final class FsMkdirCommand implements ShellCommand {
         for (String above = Selection.parent(path); !above.equals("/"); above = Selection.parent(above)) {
             Optional<Entry> entry = filer.find(above);
             if (entry.isEmpty()) continue;
-            if (!entry.get().getIsDirectory()) throw new CommandException(above + " is a file, so " + path + " cannot be made");
+            if (!entry.get().getIsDirectory()) throw new CommandException("cannot create " + path + ": " + above + " is a file");
             return;
         }
     }

@@ -23,14 +23,14 @@ public final class FsMvCommand implements ShellCommand {
     @Override
     public String description() {
         return """
-                Moves an entry into the second path if that is a directory, else renames it to that path. A directory is moved
-                with all its entries, atomically.
+                Moves the source into the destination if that is a directory, otherwise renames it. A directory is moved
+                atomically with all its contents.
                 Example: fs.mv /pictures/new /pictures/2026""";
     }
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
-        if (run.arguments().size() != 2) throw new CommandException("takes two paths: what to move, and where to");
+        if (run.arguments().size() != 2) throw new CommandException("expected two paths: source and destination");
         FilerClient filer = run.session().filer().client();
         String from = Paths.resolve(run, run.arguments().getFirst());
         String to = Paths.resolve(run, run.arguments().getLast());

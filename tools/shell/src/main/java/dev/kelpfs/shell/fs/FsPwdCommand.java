@@ -20,7 +20,7 @@ public final class FsPwdCommand implements ShellCommand {
 
     @Override
     public String description() {
-        return "Prints the directory to which relative paths belong.";
+        return "Prints the directory that relative paths resolve against.";
     }
 
     @Override

@@ -17,7 +17,7 @@ import java.util.List;
 public final class FsRmCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.toggle("r", false, "delete directories recursively"),
-            Flag.toggle("f", false, "continue after an entry that cannot be deleted")));
+            Flag.toggle("f", false, "continue if an entry cannot be deleted")));
 
     @Override
     public String name() {
@@ -32,7 +32,7 @@ public final class FsRmCommand implements ShellCommand {
     @Override
     public String description() {
         return """
-                Deletes entries with their data. An entry that cannot be deleted is reported, and the others are still deleted.
+                Deletes entries and their data. A failed deletion is reported and does not stop the others.
                 Example: fs.rm -r /pictures/old /pictures/draft.jpg""";
     }
 
@@ -43,16 +43,16 @@ public final class FsRmCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
-        if (run.arguments().isEmpty()) throw new CommandException("takes the paths of what to delete");
+        if (run.arguments().isEmpty()) throw new CommandException("at least one path is required");
         FilerClient filer = run.session().filer().client();
         List<String> failures = new ArrayList<>();
         for (String argument : run.arguments()) {
             String path = Paths.resolve(run, argument);
             try {
-                if (path.equals("/")) throw new CommandException("the root cannot be deleted");
+                if (path.equals("/")) throw new CommandException("cannot delete the root directory");
                 Entry entry = Paths.entry(run, path);
                 if (entry.getIsDirectory() && !run.flags().isOn("r") && !filer.list(path, "", "", 1).isEmpty()) {
-                    throw new CommandException(path + " is a directory that is not empty; -r deletes it with all that it holds");
+                    throw new CommandException("directory " + path + " is not empty; use -r to delete it recursively");
                 }
                 filer.delete(DeleteEntryRequest.newBuilder()
                         .setDirectory(Selection.parent(path)).setName(Selection.name(path)).setIsDeleteData(true)

@@ -26,7 +26,7 @@ public final class FsTreeCommand implements ShellCommand {
     @Override
     public String description() {
         return """
-                Prints all entries below a directory as a tree, including hidden ones, and counts them. Only the current branch is
+                Prints all entries under a directory as a tree, including hidden ones, and counts them. Only the current branch is
                 held in memory.
                 Example: fs.tree /pictures""";
     }
@@ -35,7 +35,7 @@ public final class FsTreeCommand implements ShellCommand {
     public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
         FilerClient filer = run.session().filer().client();
         String path = Paths.oneOrCurrent(run);
-        if (!Selection.isDirectory(filer, path)) throw new CommandException(path + " is no directory");
+        if (!Selection.isDirectory(filer, path)) throw new CommandException(path + " is not a directory");
         run.out().println(path);
         Count count = new Count();
         count.directories++;

@@ -21,9 +21,9 @@ import java.util.concurrent.TimeUnit;
 /** {@code fs.verify}. */
 public final class FsVerifyCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.toggle("v", false, "also list the files without problems"),
-            Flag.duration("modifyTimeAgo", "0", "only files changed within this time; 0 for all"),
-            Flag.toggle("metadataFromLog", false, "find the files of -modifyTimeAgo in the log of changes, without reading directories"),
+            Flag.toggle("v", false, "also list healthy files"),
+            Flag.duration("modifyTimeAgo", "0", "check only files modified within this duration; 0 checks all"),
+            Flag.toggle("metadataFromLog", false, "with -modifyTimeAgo: find files from the change log instead of scanning directories"),
             CommandRun.FORM));
 
     @Override
@@ -33,14 +33,14 @@ public final class FsVerifyCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "check that the data of files exists";
+        return "verify that file data exists on the volume servers";
     }
 
     @Override
     public String description() {
         return """
                 Checks that every replica of every chunk exists on its volume server, and lists the files with missing chunks.
-                Fails if there are any. Files that are changed during the check are skipped.
+                Fails if there are any. Files modified during the check are skipped.
                 Example: fs.verify -modifyTimeAgo=24h /pictures""";
     }
 
@@ -54,11 +54,11 @@ public final class FsVerifyCommand implements ShellCommand {
         boolean json = run.wantsJson();
         FilerClient filer = run.session().filer().client();
         String path = Paths.oneOrCurrent(run);
-        if (!Selection.isDirectory(filer, path)) throw new CommandException(path + " is no directory");
+        if (!Selection.isDirectory(filer, path)) throw new CommandException(path + " is not a directory");
         Duration age = run.flags().duration("modifyTimeAgo");
         long since = age.isZero() ? Long.MIN_VALUE : run.session().clock().instant().minus(age).getEpochSecond();
         boolean isFromLog = run.flags().isOn("metadataFromLog");
-        if (isFromLog && age.isZero()) throw new CommandException("-metadataFromLog needs -modifyTimeAgo, which says how far to go back");
+        if (isFromLog && age.isZero()) throw new CommandException("-metadataFromLog requires -modifyTimeAgo");
         FileVerification.Source files = isFromLog ? visitor -> changed(filer, path, since, visitor)
                 : visitor -> new EntryWalk(filer).below(path, visitor);
         long[] count = new long[2];
@@ -77,7 +77,7 @@ public final class FsVerifyCommand implements ShellCommand {
                     files, entry -> isFromLog || entry.getAttributes().getMtime() >= since, report.countedBy(progress));
         }
         if (!json) run.out().println("verified " + count[0] + " files, error " + count[1] + " files");
-        if (count[1] > 0) throw new CommandException("data of " + count[1] + " files is missing");
+        if (count[1] > 0) throw new CommandException(count[1] + " files have missing data");
     }
 
     /** Visits the files as they are now. A change that another one has followed is left out, and so is a file that is gone. */

@@ -66,13 +66,13 @@ public final class MetadataFile {
         try (DataInputStream in = new DataInputStream(unpacked(file, new BufferedInputStream(bytes)))) {
             for (int first = in.read(); first >= 0; first = in.read()) {
                 int length = first << 24 | in.readUnsignedByte() << 16 | in.readUnsignedShort();
-                if (length < 0 || length > MAX_BYTES) throw new IOException(file + " holds no metadata: a record of " + length + " bytes");
+                if (length < 0 || length > MAX_BYTES) throw new IOException(file + " is not a metadata file: invalid record length " + length);
                 sink.take(FullEntry.parseFrom(in.readNBytes(length)));
             }
         } catch (EOFException cut) {
-            throw new IOException(file + " is cut short: it ends within a record", cut);
+            throw new IOException(file + " is truncated: it ends in the middle of a record", cut);
         } catch (InvalidProtocolBufferException otherKind) {
-            throw new IOException(file + " holds no metadata, or is cut short: " + otherKind.getMessage(), otherKind);
+            throw new IOException(file + " is not a metadata file, or is truncated: " + otherKind.getMessage(), otherKind);
         }
     }
 

@@ -27,8 +27,8 @@ public final class OutputFile {
      * @throws IOException also if the name is that of a directory, or a link to nothing
      */
     public static void write(Path name, boolean isPrivate, Content content) throws IOException {
-        if (Files.isSymbolicLink(name) && !Files.exists(name)) throw new IOException(name + " is a symbolic link to nothing");
-        if (Files.isDirectory(name)) throw new IOException(name + " is a directory; expected the name of a file");
+        if (Files.isSymbolicLink(name) && !Files.exists(name)) throw new IOException(name + " is a dangling symbolic link");
+        if (Files.isDirectory(name)) throw new IOException(name + " is a directory; expected a file name");
         if (Files.exists(name) && !Files.isRegularFile(name)) {
             try (OutputStream out = Files.newOutputStream(name, StandardOpenOption.WRITE)) {
                 content.writeTo(out);

@@ -55,7 +55,7 @@ public final class PathRulesText {
             JsonFormat.parser().merge(new String(json, UTF_8), rules);
             return rules.build();
         } catch (InvalidProtocolBufferException wrong) {
-            throw new CommandException(FILE + " holds no rules: " + wrong.getMessage());
+            throw new CommandException("cannot parse the rules in " + FILE + ": " + wrong.getMessage());
         }
     }
 

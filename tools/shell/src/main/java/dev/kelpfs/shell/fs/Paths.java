@@ -16,19 +16,19 @@ final class Paths {
 
     /** The only argument, or the current directory if there is none. */
     static String oneOrCurrent(CommandRun run) throws CommandException {
-        if (run.arguments().size() > 1) throw new CommandException("takes one path, got " + String.join(" ", run.arguments()));
+        if (run.arguments().size() > 1) throw new CommandException("expected one path, got " + String.join(" ", run.arguments()));
         return run.arguments().isEmpty() ? run.session().filer().directory() : resolve(run, run.arguments().getFirst());
     }
 
     /** The only argument. */
     static String one(CommandRun run) throws CommandException {
-        if (run.arguments().size() != 1) throw new CommandException("takes one path, got " + run.arguments().size());
+        if (run.arguments().size() != 1) throw new CommandException("expected one path, got " + run.arguments().size());
         return resolve(run, run.arguments().getFirst());
     }
 
     static String resolve(CommandRun run, String path) throws CommandException {
         if (path.startsWith("http://") || path.startsWith("https://")) {
-            throw new CommandException("takes a path such as /pictures, got the address " + path);
+            throw new CommandException("expected a path such as /pictures, got the URL " + path);
         }
         return run.session().filer().resolve(path);
     }
@@ -44,6 +44,6 @@ final class Paths {
     /** Says that there is no entry at a path. An object with versions has none, though gateways and the filer give its latest one. */
     static CommandException missing(FilerClient filer, String path) throws IOException {
         boolean hasVersions = filer.find(path + VERSIONS).isPresent();
-        return new CommandException(hasVersions ? path + " is an object with versions, which only S3 can change" : "there is no " + path);
+        return new CommandException(hasVersions ? path + " is a versioned object and can only be modified through S3" : path + " not found");
     }
 }

@@ -17,7 +17,7 @@ record Selection(String directory, String prefix) {
         if (isDirectory(filer, path)) return new Selection(path, "");
         Selection selection = new Selection(parent(path), name(path));
         if (filer.list(selection.directory, "", selection.prefix, 1).isEmpty()) {
-            throw new CommandException("there is no " + path + ", and nothing that begins so");
+            throw new CommandException("no entries match " + path);
         }
         return selection;
     }

@@ -21,7 +21,7 @@ import java.util.random.RandomGenerator;
 
 /** The commands {@code s3.account.*}, for accounts with a root user of their own. Source: docs/protocol/iam.md, Accounts. */
 public final class AccountCommands {
-    private static final Flag ID = Flag.text("id", "", "number of the account: 12 digits");
+    private static final Flag ID = Flag.text("id", "", "12-digit account ID");
     private static final int DIGITS = 12;
     private static final int PAGE = 1000;
     private static final String OWNER = "Seaweed-X-Amz-Owner";
@@ -32,36 +32,37 @@ public final class AccountCommands {
         return List.of(
                 new SimpleCommand("s3.account.create", "create an account with a root user",
                         """
-                        Its root user may do everything in the account, and nothing outside: with its key, aws iam makes users, groups and
-                        roles that others do not see. What they do in buckets of others, both sides must allow. The secret is printed once.
+                        The root user has full access within the account and none outside it. Use its key with aws iam to
+                        create users, groups and roles, which other accounts cannot see. Cross-account bucket access must be
+                        allowed by both accounts. The secret key is shown only once.
 
                             s3.account.create -id=123456789012 -name=research""",
-                        List.of(Flag.text("id", "", "number of the account: 12 digits; made up if it is empty"),
-                                Flag.text("name", "", "what people call it"), Flag.text("email", "", "for access control lists"),
-                                Flag.text("access_key", "", "id of the root user's key; made up if it is empty"),
-                                Flag.text("secret_key", "", "secret of that key; made up if it is empty")),
+                        List.of(Flag.text("id", "", "12-digit account ID; generated if empty"),
+                                Flag.text("name", "", "display name"), Flag.text("email", "", "email address, for use in ACLs"),
+                                Flag.text("access_key", "", "access key ID of the root user; generated if empty"),
+                                Flag.text("secret_key", "", "secret key of the root user; generated if empty")),
                         AccountCommands::create),
-                new SimpleCommand("s3.account.list", "list the accounts that have a root user", "Lists their numbers, names and addresses.",
+                new SimpleCommand("s3.account.list", "list accounts that have a root user", "Lists account IDs, names and email addresses.",
                         List.of(CommandRun.FORM), AccountCommands::list),
-                new SimpleCommand("s3.account.delete", "delete an account that has nothing any more",
-                        "Deletes an account with its root user. It must have no other users, groups, roles, policies and buckets.",
+                new SimpleCommand("s3.account.delete", "delete an empty account",
+                        "Deletes an account and its root user. The account must have no other users," + " groups, roles, policies or buckets.",
                         List.of(ID), AccountCommands::delete));
     }
 
     private static String root(String id) throws CommandException {
         if (AccountName.isNumber(id)) return new AccountName(id, AccountName.ROOT).stored();
-        throw new CommandException("-id has 12 digits, got \"" + id + "\"");
+        throw new CommandException("-id must be 12 digits, got \"" + id + "\"");
     }
 
     private static void create(CommandRun run) throws CommandException, ServerCallException, IOException {
         IdentityFiles files = UserCommands.files(run);
         String id = run.flags().text("id").isEmpty() ? number(run.session().random()) : run.flags().text("id");
         String root = root(id);
-        if (id.equals(Principal.DEFAULT_ACCOUNT)) throw new CommandException(id + " is the common account; take another number");
-        if (files.text(IdentityFiles.USERS, root).isPresent()) throw new CommandException("there is an account " + id + " already");
+        if (id.equals(Principal.DEFAULT_ACCOUNT)) throw new CommandException(id + " is reserved for the default account; choose a different ID");
+        if (files.text(IdentityFiles.USERS, root).isPresent()) throw new CommandException("account " + id + " already exists");
         for (String user : files.names(IdentityFiles.USERS)) {
             if (!user.equals(id) && !UserCommands.required(files, user).getAccount().getId().equals(id)) continue;
-            throw new CommandException("the user " + user + " has the account " + id + " already; take another number");
+            throw new CommandException("account ID " + id + " is already used by user " + user + "; choose a different ID");
         }
         Credential key = NewKey.of(run);
         UserCommands.requireNew(files, key.getAccessKey(), "");
@@ -104,7 +105,7 @@ public final class AccountCommands {
         if (!buckets.isEmpty()) throw new CommandException("the account still has buckets: " + String.join(", ", buckets));
         // The next account with this number would have them.
         List<Entry> topics = run.session().filer().client().list("/etc/s3/topics", "", id + ":", 1);
-        if (!topics.isEmpty()) throw new CommandException("the account still has topics, such as " + topics.getFirst().getName());
+        if (!topics.isEmpty()) throw new CommandException("the account still has topics, including " + topics.getFirst().getName());
         files.delete(IdentityFiles.USERS, root);
     }
 

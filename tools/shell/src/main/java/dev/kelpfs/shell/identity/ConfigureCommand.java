@@ -24,17 +24,17 @@ public final class ConfigureCommand implements ShellCommand {
     private static final Set<String> ACTIONS = Set.of("Read", "Write", "List", "Tagging", "Admin", "ReadAcp", "WriteAcp", "DeleteBucket",
             "BypassGovernanceRetention", "PutBucketPolicy", "DeleteBucketPolicy");
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("user", "", "the user; empty shows all"),
-            Flag.text("actions", "", "rights, as in Read,Write,List,Tagging,Admin"),
-            Flag.text("buckets", "", "buckets for which the rights are, as in a,b; empty for all"),
-            Flag.text("access_key", "", "id of a key"),
-            Flag.text("secret_key", "", "secret of that key"),
-            Flag.text("account_id", "", "account that owns what the user stores"),
-            Flag.text("account_display_name", "", "name of that account for people"),
-            Flag.text("account_email", "", "mail address of that account"),
-            Flag.text("policies", "", "names of policies"),
-            Flag.toggle("delete", false, "take the given rights, key and policies away; with none of them, delete the user"),
-            Flag.toggle("apply", false, "store the change")));
+            Flag.text("user", "", "user name; if empty, show all users"),
+            Flag.text("actions", "", "allowed actions, e.g. Read,Write,List,Tagging,Admin"),
+            Flag.text("buckets", "", "buckets that the actions apply to, e.g. a,b; defaults to all"),
+            Flag.text("access_key", "", "access key ID"),
+            Flag.text("secret_key", "", "secret access key"),
+            Flag.text("account_id", "", "ID of the account that owns the user's objects"),
+            Flag.text("account_display_name", "", "account display name"),
+            Flag.text("account_email", "", "account email address"),
+            Flag.text("policies", "", "comma-separated policy names"),
+            Flag.toggle("delete", false, "remove the given actions, key and policies; if none are given, delete the user"),
+            Flag.toggle("apply", false, "save the changes")));
 
     @Override
     public String name() {
@@ -43,14 +43,14 @@ public final class ConfigureCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "create, change and delete users of S3 gateways";
+        return "create, update and delete S3 users";
     }
 
     @Override
     public String description() {
         return """
-                Gives a user rights, keys and policies, and creates it if it is missing. Gateways know the change at once. The user
-                anonymous stands for everybody without a key. Without -apply the result is only shown.
+                Adds actions, access keys and policies to a user, creating the user if needed. Changes take effect immediately.
+                The user anonymous applies to unauthenticated requests. Without -apply, does a dry run.
                 Example: s3.configure -user=anna -access_key=ANNA -secret_key=secret -actions=Read,Write,List -buckets=pictures -apply""";
     }
 
@@ -67,7 +67,7 @@ public final class ConfigureCommand implements ShellCommand {
         String name = flags.text("user");
         if (name.isEmpty()) {
             if (FLAGS.flags().stream().anyMatch(flag -> flags.isGiven(flag.name()))) {
-                throw new CommandException("-user is missing; without any flag, all users are shown");
+                throw new CommandException("-user is required; run without flags to show all users");
             }
             for (String each : files.names(IdentityFiles.USERS)) run.out().println(text(UserCommands.required(files, each)));
             return;
@@ -76,42 +76,42 @@ public final class ConfigureCommand implements ShellCommand {
         boolean isKnown = files.read(IdentityFiles.USERS, name, user);
         user.setName(name);
         boolean isWhole = List.of("actions", "buckets", "access_key", "policies").stream().allMatch(flag -> flags.text(flag).isEmpty());
-        if (flags.isOn("delete") && !isKnown) throw new CommandException("there is no user " + name);
+        if (flags.isOn("delete") && !isKnown) throw new CommandException("user " + name + " not found");
         if (flags.isOn("delete") && isWhole) {
             if (flags.isOn("apply")) UserCommands.delete(files, name);
         } else {
             if (!flags.text("buckets").isEmpty() && flags.text("actions").isEmpty()) {
-                throw new CommandException("-buckets says where the rights of -actions hold, which is missing");
+                throw new CommandException("-buckets requires -actions");
             }
             Identity before = user.build();
             if (flags.isOn("delete")) remove(user, flags);
             else add(files, user, flags);
-            if (flags.isOn("delete") && user.build().equals(before)) throw new CommandException(name + " has none of these");
+            if (flags.isOn("delete") && user.build().equals(before)) throw new CommandException(name + " has none of the given actions, keys or policies");
             if (flags.isOn("apply")) {
                 files.write(IdentityFiles.USERS, name, user.build());
             }
             run.out().println(text(user.build()));
         }
-        if (!flags.isOn("apply")) run.err().println("nothing is stored; -apply does that");
+        if (!flags.isOn("apply")) run.err().println("dry run: no changes saved; use -apply to save them");
     }
 
     private static void add(IdentityFiles files, Identity.Builder user, FlagValues flags) throws CommandException, IOException {
         String id = flags.text("access_key");
         String secret = flags.text("secret_key");
         if (!id.isEmpty()) {
-            if (user.getName().equals(ANONYMOUS)) throw new CommandException("the user anonymous has no keys");
-            if (secret.isEmpty()) throw new CommandException("-access_key needs -secret_key");
+            if (user.getName().equals(ANONYMOUS)) throw new CommandException("the anonymous user cannot have access keys");
+            if (secret.isEmpty()) throw new CommandException("-access_key requires -secret_key");
             UserCommands.requireNew(files, id, user.getName());
             removeKey(user, id);
             user.addCredentials(Credential.newBuilder().setAccessKey(id).setSecretKey(secret).setStatus("Active"));
         } else if (!secret.isEmpty()) {
-            throw new CommandException("-secret_key needs -access_key");
+            throw new CommandException("-secret_key requires -access_key");
         }
         Set<String> actions = new LinkedHashSet<>(user.getActionsList());
         actions.addAll(actions(flags));
         Set<String> policies = new LinkedHashSet<>(user.getPolicyNamesList());
         for (String policy : items(flags.text("policies"))) {
-            if (files.text(IdentityFiles.POLICIES, policy).isEmpty()) throw new CommandException("there is no policy " + policy);
+            if (files.text(IdentityFiles.POLICIES, policy).isEmpty()) throw new CommandException("policy " + policy + " not found");
             policies.add(policy);
         }
         user.clearActions().addAllActions(actions).clearPolicyNames().addAllPolicyNames(policies);
@@ -139,8 +139,7 @@ public final class ConfigureCommand implements ShellCommand {
         List<String> actions = new ArrayList<>();
         for (String action : items(flags.text("actions"))) {
             if (!ACTIONS.contains(action.split(":", 2)[0])) {
-                throw new CommandException("there is no right " + action + "; known are "
-                        + String.join(", ", ACTIONS.stream().sorted().toList()));
+                throw new CommandException("unknown action " + action + "; valid actions: " + String.join(", ", ACTIONS.stream().sorted().toList()));
             }
             if (buckets.isEmpty()) actions.add(action);
             else buckets.forEach(bucket -> actions.add(action + ":" + bucket));

@@ -22,10 +22,10 @@ import java.util.Map;
 
 /** The commands {@code s3.group.*}, {@code s3.serviceaccount.*}, {@code s3.iam.*} and {@code s3.config.show}. */
 public final class GroupCommands {
-    private static final Flag NAME = Flag.text("name", "", "the group");
-    private static final Flag GROUP = Flag.text("group", "", "the group");
-    private static final Flag USER = Flag.text("user", "", "the user");
-    private static final Flag ID = Flag.text("id", "", "the service account");
+    private static final Flag NAME = Flag.text("name", "", "group name");
+    private static final Flag GROUP = Flag.text("group", "", "group name");
+    private static final Flag USER = Flag.text("user", "", "user name");
+    private static final Flag ID = Flag.text("id", "", "service account ID");
     private static final List<String> KINDS =
             List.of(IdentityFiles.USERS, IdentityFiles.POLICIES, IdentityFiles.GROUPS, IdentityFiles.SERVICE_ACCOUNTS);
     private static final List<String> SERVICE_ACTIONS = List.of("Read", "Write", "List", "Tagging", "Admin");
@@ -34,47 +34,45 @@ public final class GroupCommands {
 
     public static List<ShellCommand> all() {
         return List.of(
-                new SimpleCommand("s3.group.create", "create a group of users", "Members of a group have its policies.",
-                        List.of(NAME, Flag.text("policies", "", "names of policies, as in a,b")), GroupCommands::create),
-                new SimpleCommand("s3.group.list", "list the groups", "Lists the names of all groups.", List.of(),
+                new SimpleCommand("s3.group.create", "create a group", "Creates a group. Members inherit the group's policies.",
+                        List.of(NAME, Flag.text("policies", "", "policy names, e.g. a,b")), GroupCommands::create),
+                new SimpleCommand("s3.group.list", "list groups", "Lists the names of all groups.", List.of(),
                         run -> UserCommands.files(run).names(IdentityFiles.GROUPS).forEach(run.out()::println)),
-                new SimpleCommand("s3.group.show", "show a group", "Shows members and policies of a group as JSON.", List.of(NAME),
+                new SimpleCommand("s3.group.show", "show a group", "Shows a group's members and policies as JSON.", List.of(NAME),
                         run -> run.out().println(JsonFormat.printer().preservingProtoFieldNames().print(group(run, "name")))),
-                new SimpleCommand("s3.group.delete", "delete a group", "Deletes a group without members.", List.of(NAME), run -> {
+                new SimpleCommand("s3.group.delete", "delete a group", "Deletes a group. The group must have no members.", List.of(NAME), run -> {
                     Group group = group(run, "name");
                     if (group.getMembersCount() > 0) {
-                        throw new CommandException("the group has members: " + String.join(", ", group.getMembersList())
-                                + "; remove them first");
+                        throw new CommandException("the group still has members: " + String.join(", ", group.getMembersList()) + "; remove them first");
                     }
                     UserCommands.files(run).delete(IdentityFiles.GROUPS, group.getName());
                 }),
                 new SimpleCommand("s3.group.add-user", "add a user to a group", "Example: s3.group.add-user -group=readers -user=anna",
                         List.of(GROUP, USER), GroupCommands::addUser),
-                new SimpleCommand("s3.group.remove-user", "take a user out of a group",
+                new SimpleCommand("s3.group.remove-user", "remove a user from a group",
                         "Example: s3.group.remove-user -group=readers -user=anna", List.of(GROUP, USER), GroupCommands::removeUser),
-                new SimpleCommand("s3.serviceaccount.create", "create a key of a user with fewer rights",
-                        "Creates a key that may do what its user may do, or only some actions of it, until a time.\n"
-                                + "Example: s3.serviceaccount.create -user=anna -actions=Read -expiry=720h",
-                        List.of(USER, Flag.text("description", "", "for people"),
-                                Flag.text("actions", "", "some of Read,Write,List,Tagging,Admin; empty for all that the user may do"),
-                                Flag.duration("expiry", "0s", "how long the key is valid; 0 for ever")),
+                new SimpleCommand("s3.serviceaccount.create", "create a service account for a user",
+                        "Creates an access key with the parent user's permissions or a subset of its" + " actions, and an optional expiry.\nExample: s3.serviceaccount.create -user=anna" + " -actions=Read -expiry=720h",
+                        List.of(USER, Flag.text("description", "", "description of the service account"),
+                                Flag.text("actions", "", "subset of Read,Write,List,Tagging,Admin;" + " defaults to all of the user's permissions"),
+                                Flag.duration("expiry", "0s", "validity period of the key; 0 means it never expires")),
                         GroupCommands::createAccount),
-                new SimpleCommand("s3.serviceaccount.list", "list the service accounts", "Lists the ids of all service accounts.",
+                new SimpleCommand("s3.serviceaccount.list", "list service accounts", "Lists the IDs of all service accounts.",
                         List.of(),
                         run -> UserCommands.files(run).names(IdentityFiles.SERVICE_ACCOUNTS).forEach(run.out()::println)),
                 new SimpleCommand("s3.serviceaccount.show", "show a service account",
-                        "Shows a service account as JSON, without its secret.",
+                        "Shows a service account as JSON, without its secret key.",
                         List.of(ID), GroupCommands::showAccount),
-                new SimpleCommand("s3.serviceaccount.delete", "delete a service account", "Its key is refused from then on.", List.of(ID),
+                new SimpleCommand("s3.serviceaccount.delete", "delete a service account", "Deletes a service account and revokes its access key.", List.of(ID),
                         run -> UserCommands.files(run).delete(IdentityFiles.SERVICE_ACCOUNTS, run.required("id"))),
-                new SimpleCommand("s3.iam.export", "write all users, groups and policies to a file",
-                        "The file holds all secrets; only its owner can read it.", List.of(Flag.text("file", "", "the new file")),
+                new SimpleCommand("s3.iam.export", "export all users, groups and policies to a file",
+                        "The file contains all secret keys and is readable only by its owner.", List.of(Flag.text("file", "", "output file")),
                         GroupCommands::exportAll),
-                new SimpleCommand("s3.iam.import", "replace all users, groups and policies",
-                        "Replaces everything by what is in a file of s3.iam.export. Without -apply the numbers are only shown.",
-                        List.of(Flag.text("file", "", "the file"), Flag.toggle("apply", false, "replace them")), GroupCommands::importAll),
-                new SimpleCommand("s3.config.show", "show how many users, groups and policies there are",
-                        "Lists the names of what s3.configure and the other commands have stored.", List.of(), run -> {
+                new SimpleCommand("s3.iam.import", "replace all users, groups and policies from a file",
+                        "Replaces the entire IAM configuration with the contents of a file written by" + " s3.iam.export. Without -apply, only shows the counts.",
+                        List.of(Flag.text("file", "", "input file"), Flag.toggle("apply", false, "replace the current configuration")), GroupCommands::importAll),
+                new SimpleCommand("s3.config.show", "show a summary of users, groups and policies",
+                        "Lists the names of the users, policies, groups and service accounts stored by" + " s3.configure and related commands.", List.of(), run -> {
                             for (String kind : KINDS) {
                                 List<String> names = UserCommands.files(run).names(kind);
                                 run.out().println(kind + ": " + names.size() + (names.isEmpty() ? "" : "  " + String.join(", ", names)));
@@ -85,16 +83,16 @@ public final class GroupCommands {
     private static Group group(CommandRun run, String flag) throws CommandException, ServerCallException, IOException {
         Group.Builder group = Group.newBuilder();
         if (UserCommands.files(run).read(IdentityFiles.GROUPS, run.required(flag), group)) return group.build();
-        throw new CommandException("there is no group " + run.required(flag));
+        throw new CommandException("group " + run.required(flag) + " not found");
     }
 
     private static void create(CommandRun run) throws CommandException, ServerCallException, IOException {
         IdentityFiles files = UserCommands.files(run);
         String name = run.required("name");
-        if (files.text(IdentityFiles.GROUPS, name).isPresent()) throw new CommandException("there is a group " + name + " already");
+        if (files.text(IdentityFiles.GROUPS, name).isPresent()) throw new CommandException("group " + name + " already exists");
         List<String> policies = Arrays.stream(run.flags().text("policies").split(",")).filter(item -> !item.isBlank()).toList();
         for (String policy : policies) {
-            if (files.text(IdentityFiles.POLICIES, policy).isEmpty()) throw new CommandException("there is no policy " + policy);
+            if (files.text(IdentityFiles.POLICIES, policy).isEmpty()) throw new CommandException("policy " + policy + " not found");
         }
         files.write(IdentityFiles.GROUPS, name, Group.newBuilder().setName(name).addAllPolicyNames(policies).build());
     }
@@ -112,7 +110,7 @@ public final class GroupCommands {
         Group group = group(run, "group");
         String user = run.required("user");
         List<String> left = group.getMembersList().stream().filter(member -> !member.equals(user)).toList();
-        if (left.size() == group.getMembersCount()) throw new CommandException(user + " is not in the group " + group.getName());
+        if (left.size() == group.getMembersCount()) throw new CommandException(user + " is not a member of group " + group.getName());
         UserCommands.files(run).write(
                 IdentityFiles.GROUPS, group.getName(), group.toBuilder().clearMembers().addAllMembers(left).build());
     }
@@ -122,10 +120,9 @@ public final class GroupCommands {
         Identity user = UserCommands.required(files, run.required("user"));
         List<String> actions = Arrays.stream(run.flags().text("actions").split(",")).filter(item -> !item.isBlank()).toList();
         for (String action : actions) {
-            if (!SERVICE_ACTIONS.contains(action)) throw new CommandException("-actions are some of " + SERVICE_ACTIONS + ", got "
-                    + action);
+            if (!SERVICE_ACTIONS.contains(action)) throw new CommandException("-actions must be a subset of " + SERVICE_ACTIONS + ", got " + action);
             if (!user.getActionsList().contains(action) && !user.getActionsList().contains("Admin")) {
-                throw new CommandException(user.getName() + " itself may not " + action + " in all buckets");
+                throw new CommandException("parent user " + user.getName() + " does not have the " + action + " action on all buckets");
             }
         }
         long now = run.session().clock().instant().getEpochSecond();
@@ -143,7 +140,7 @@ public final class GroupCommands {
         ServiceAccount.Builder account = ServiceAccount.newBuilder();
         String id = run.required("id");
         if (!UserCommands.files(run).read(IdentityFiles.SERVICE_ACCOUNTS, id, account)) {
-            throw new CommandException("there is no service account " + id);
+            throw new CommandException("service account " + id + " not found");
         }
         account.getCredentialBuilder().clearSecretKey();
         run.out().println(JsonFormat.printer().preservingProtoFieldNames().print(account));
@@ -168,13 +165,13 @@ public final class GroupCommands {
         try {
             JsonFormat.parser().merge(PrivateFile.read(LocalPath.of(run.required("file"))), all);
         } catch (InvalidProtocolBufferException wrong) {
-            throw new CommandException("this is no file of s3.iam.export: " + wrong.getMessage());
+            throw new CommandException("not a valid s3.iam.export file: " + wrong.getMessage());
         }
         run.out().println(all.getIdentitiesCount() + " users, " + all.getGroupsCount() + " groups, " + all.getPoliciesCount()
                 + " policies, "
                 + all.getServiceAccountsCount() + " service accounts");
         if (!run.flags().isOn("apply")) {
-            run.err().println("nothing is stored; -apply replaces all that are there");
+            run.err().println("dry run: no changes saved; use -apply to replace the current configuration");
             return;
         }
         IdentityFiles files = UserCommands.files(run);

@@ -78,7 +78,7 @@ final class IdentityFiles {
             JsonFormat.parser().ignoringUnknownFields().merge(text.get(), record);
             return true;
         } catch (InvalidProtocolBufferException damaged) {
-            throw new CommandException(directory(kind) + "/" + name + END + " is not valid: " + damaged.getMessage());
+            throw new CommandException(directory(kind) + "/" + name + END + " is invalid: " + damaged.getMessage());
         }
     }
 
@@ -106,21 +106,20 @@ final class IdentityFiles {
         String account = user.getAccount().getId().isEmpty() ? name : user.getAccount().getId();
         if (!AccountName.isNumber(account) || !AccountName.of(name).account().isEmpty()) return;
         if (text(USERS, new AccountName(account, AccountName.ROOT).stored()).isEmpty()) return;
-        throw new CommandException("the account " + account + " has a root user, who makes its users; take another name or number");
+        throw new CommandException("account " + account + " has a root user, which manages its users; choose a different name or account ID");
     }
 
     /** @throws CommandException if there is no such record */
     void delete(String kind, String name) throws CommandException, IOException {
         boolean existed = filer.delete(DeleteEntryRequest.newBuilder()
                 .setDirectory(directory(kind)).setName(checked(name) + END).setIsDeleteData(true).build());
-        if (!existed) throw new CommandException("there is no " + name + " among the " + kind.replace('_', ' '));
+        if (!existed) throw new CommandException(name + " not found in " + kind.replace('_', ' '));
     }
 
     private static String checked(String name) throws CommandException {
         // In an account of its own, a name begins with the number of that account.
         String own = AccountName.of(name).name();
         if (own.equals(AccountName.ROOT) || (own.matches("[A-Za-z0-9_+=,.@-]{1,128}") && !own.startsWith("."))) return name;
-        throw new CommandException("a name has 1 to 128 letters, digits or characters of _+=,.@- and no dot at its beginning, got \""
-                + name + "\"");
+        throw new CommandException("names must be 1 to 128 letters, digits or _+=,.@- characters and must not start with a dot, got \"" + name + "\"");
     }
 }

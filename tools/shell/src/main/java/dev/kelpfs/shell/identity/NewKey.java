@@ -18,7 +18,7 @@ final class NewKey {
     static Credential of(CommandRun run) throws CommandException {
         String id = run.flags().text("access_key");
         String secret = run.flags().text("secret_key");
-        if (id.isEmpty() != secret.isEmpty()) throw new CommandException("give both -access_key and -secret_key, or neither");
+        if (id.isEmpty() != secret.isEmpty()) throw new CommandException("specify both -access_key and -secret_key, or neither");
         return id.isEmpty() ? random(run.session().random())
                 : Credential.newBuilder().setAccessKey(id).setSecretKey(secret).setStatus("Active").build();
     }

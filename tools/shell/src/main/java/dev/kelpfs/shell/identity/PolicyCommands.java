@@ -20,9 +20,9 @@ import java.util.Set;
 
 /** The commands {@code s3.policy*}, {@code s3.user.provision}, {@code s3.bucket.access} and {@code s3.anonymous.*}. */
 public final class PolicyCommands {
-    private static final Flag POLICY = Flag.text("policy", "", "name of the policy");
-    private static final Flag USER = Flag.text("user", "", "the user");
-    private static final Flag BUCKET = Flag.text("bucket", "", "the bucket");
+    private static final Flag POLICY = Flag.text("policy", "", "policy name");
+    private static final Flag USER = Flag.text("user", "", "user name");
+    private static final Flag BUCKET = Flag.text("bucket", "", "bucket name");
     private static final String ANONYMOUS = "anonymous";
     private static final Map<String, String> ROLES = Map.of(
             "readonly", "\"s3:GetObject\", \"s3:GetObjectVersion\", \"s3:ListBucket\", \"s3:GetBucketLocation\"",
@@ -34,39 +34,35 @@ public final class PolicyCommands {
 
     public static List<ShellCommand> all() {
         return List.of(
-                new SimpleCommand("s3.policy", "store, show, list and delete policies",
-                        "Policies are documents of AWS without Principal. They have an effect on those they are attached to.\n"
-                                + "Example: s3.policy -put -name=readers -file=readers.json",
-                        List.of(Flag.toggle("put", false, "store the policy in -file"), Flag.toggle("get", false, "show a policy"),
-                                Flag.toggle("list", false, "list the names"), Flag.toggle("delete", false, "delete a policy"),
-                                Flag.text("name", "", "name of the policy"), Flag.text("file", "", "JSON file on this machine")),
+                new SimpleCommand("s3.policy", "create, show, list and delete IAM policies",
+                        "Manages identity-based policies: AWS policy documents without a Principal, which" + " apply to the identities they are attached to.\nExample: s3.policy -put" + " -name=readers -file=readers.json",
+                        List.of(Flag.toggle("put", false, "create or update the policy from -file"), Flag.toggle("get", false, "show a policy"),
+                                Flag.toggle("list", false, "list policy names"), Flag.toggle("delete", false, "delete a policy"),
+                                Flag.text("name", "", "policy name"), Flag.text("file", "", "local JSON policy file")),
                         PolicyCommands::policy),
-                new SimpleCommand("s3.policy.attach", "give a user a policy", "Example: s3.policy.attach -policy=readers -user=anna",
+                new SimpleCommand("s3.policy.attach", "attach a policy to a user", "Example: s3.policy.attach -policy=readers -user=anna",
                         List.of(POLICY, USER), PolicyCommands::attach),
-                new SimpleCommand("s3.policy.detach", "take a policy from a user", "Example: s3.policy.detach -policy=readers -user=anna",
+                new SimpleCommand("s3.policy.detach", "detach a policy from a user", "Example: s3.policy.detach -policy=readers -user=anna",
                         List.of(POLICY, USER), run -> UserCommands.change(run, "user", user -> detach(user, run.required("policy")))),
-                new SimpleCommand("s3.user.provision", "create a user for one bucket",
-                        "Creates a user with a key, and a policy that gives it a role in a bucket: readonly, readwrite or admin.\n"
-                                + "Example: s3.user.provision -name=web -bucket=pictures -role=readonly",
-                        List.of(Flag.text("name", "", "the new user"), BUCKET,
+                new SimpleCommand("s3.user.provision", "create a user with access to one bucket",
+                        "Creates a user, an access key, and a policy that grants a role on one bucket:" + " readonly, readwrite or admin.\nExample: s3.user.provision -name=web" + " -bucket=pictures -role=readonly",
+                        List.of(Flag.text("name", "", "name of the new user"), BUCKET,
                                 Flag.text("role", "readwrite", "readonly, readwrite or admin"),
-                                Flag.text("access_key", "", "id of the key; made up if it is empty"),
-                                Flag.text("secret_key", "", "secret of the key; made up if it is empty")),
+                                Flag.text("access_key", "", "access key ID; generated if empty"),
+                                Flag.text("secret_key", "", "secret access key; generated if empty")),
                         PolicyCommands::provision),
-                new SimpleCommand("s3.bucket.access", "show or change what a user may do in a bucket",
-                        "Shows the rights of a user in a bucket; -access sets them: Read, Write, List, Tagging and Admin, or none.\n"
-                                + "Example: s3.bucket.access -name=pictures -user=anna -access=Read,List",
-                        List.of(Flag.text("name", "", "the bucket"), USER, Flag.text("access", "", "rights, or none")),
+                new SimpleCommand("s3.bucket.access", "show or set a user's permissions on a bucket",
+                        "Shows a user's permissions on a bucket. Use -access to set them: any of Read," + " Write, List, Tagging and Admin, or none.\nExample: s3.bucket.access" + " -name=pictures -user=anna -access=Read,List",
+                        List.of(Flag.text("name", "", "bucket name"), USER, Flag.text("access", "", "comma-separated actions, or none")),
                         PolicyCommands::access),
-                new SimpleCommand("s3.anonymous.set", "say what everybody may do in a bucket",
-                        "Sets the rights of requests without a key: a list of Read, Write, List, Tagging, or none.\n"
-                                + "Example: s3.anonymous.set -bucket=public -access=Read,List",
-                        List.of(BUCKET, Flag.text("access", "", "rights, or none")), PolicyCommands::setAnonymous),
-                new SimpleCommand("s3.anonymous.get", "show what everybody may do in a bucket",
-                        "Shows the rights of requests without a key.",
+                new SimpleCommand("s3.anonymous.set", "set anonymous access to a bucket",
+                        "Sets the permissions of unauthenticated requests: any of Read, Write, List and" + " Tagging, or none.\nExample: s3.anonymous.set -bucket=public -access=Read,List",
+                        List.of(BUCKET, Flag.text("access", "", "comma-separated actions, or none")), PolicyCommands::setAnonymous),
+                new SimpleCommand("s3.anonymous.get", "show anonymous access to a bucket",
+                        "Shows the permissions of unauthenticated requests on a bucket.",
                         List.of(BUCKET), run -> run.out().println(String.join(",", anonymous(run).getActionsList().stream()
                                 .filter(action -> isFor(action, run.flags().text("bucket"))).toList()))),
-                new SimpleCommand("s3.anonymous.list", "list what everybody may do", "Lists all rights of requests without a key.",
+                new SimpleCommand("s3.anonymous.list", "list anonymous access for all buckets", "Lists all permissions of unauthenticated requests.",
                         List.of(),
                         run -> anonymous(run).getActionsList().forEach(run.out()::println)));
     }
@@ -82,14 +78,13 @@ public final class PolicyCommands {
             put(files, name, PrivateFile.read(LocalPath.of(run.required("file"))));
         } else if (run.flags().isOn("get")) {
             run.out().println(files.text(IdentityFiles.POLICIES, name)
-                    .orElseThrow(() -> new CommandException("there is no policy " + name)));
+                    .orElseThrow(() -> new CommandException("policy " + name + " not found")));
         } else if (run.flags().isOn("delete")) {
             List<String> users = holders(files, name);
-            if (!users.isEmpty()) throw new CommandException("the policy " + name + " is attached to " + String.join(", ", users)
-                    + "; detach it first");
+            if (!users.isEmpty()) throw new CommandException("policy " + name + " is attached to " + String.join(", ", users) + "; detach it first");
             files.delete(IdentityFiles.POLICIES, name);
         } else {
-            throw new CommandException("one of -put, -get, -list and -delete is missing");
+            throw new CommandException("one of -put, -get, -list or -delete is required");
         }
     }
 
@@ -97,7 +92,7 @@ public final class PolicyCommands {
         try {
             Policy.ofIdentity(document);
         } catch (IllegalArgumentException wrong) {
-            throw new CommandException("this is no policy: " + wrong.getMessage());
+            throw new CommandException("invalid policy document: " + wrong.getMessage());
         }
         files.write(IdentityFiles.POLICIES, name, document);
     }
@@ -118,7 +113,7 @@ public final class PolicyCommands {
     private static void attach(CommandRun run) throws CommandException, ServerCallException, IOException {
         String policy = run.required("policy");
         if (UserCommands.files(run).text(IdentityFiles.POLICIES, policy)
-                .isEmpty()) throw new CommandException("there is no policy " + policy);
+                .isEmpty()) throw new CommandException("policy " + policy + " not found");
         UserCommands.change(run, "user", user -> {
             if (!user.getPolicyNamesList().contains(policy)) user.addPolicyNames(policy);
         });
@@ -126,7 +121,7 @@ public final class PolicyCommands {
 
     private static void detach(Identity.Builder user, String policy) throws CommandException {
         List<String> left = user.getPolicyNamesList().stream().filter(name -> !name.equals(policy)).toList();
-        if (left.size() == user.getPolicyNamesCount()) throw new CommandException(user.getName() + " has no policy " + policy);
+        if (left.size() == user.getPolicyNamesCount()) throw new CommandException("policy " + policy + " is not attached to " + user.getName());
         user.clearPolicyNames().addAllPolicyNames(left);
     }
 
@@ -136,7 +131,7 @@ public final class PolicyCommands {
         String bucket = run.required("bucket");
         String actions = ROLES.get(run.flags().text("role"));
         if (actions == null) throw new CommandException("-role must be readonly, readwrite or admin, got " + run.flags().text("role"));
-        if (files.text(IdentityFiles.USERS, name).isPresent()) throw new CommandException("there is a user " + name + " already");
+        if (files.text(IdentityFiles.USERS, name).isPresent()) throw new CommandException("user " + name + " already exists");
         var key = NewKey.of(run);
         UserCommands.requireNew(files, key.getAccessKey(), "");
         String policy = name + "-" + bucket;
@@ -167,7 +162,7 @@ public final class PolicyCommands {
         String bucket = run.required("bucket");
         FilerClient filer = run.session().filer().client();
         if (filer.find(filer.configuration().getDirBuckets() + "/" + bucket).isPresent()) return bucket;
-        throw new CommandException("there is no bucket " + bucket + "; s3.bucket.list shows those that are there");
+        throw new CommandException("bucket " + bucket + " not found; run s3.bucket.list to see the available buckets");
     }
 
     private static void access(CommandRun run) throws CommandException, ServerCallException, IOException {
@@ -184,7 +179,7 @@ public final class PolicyCommands {
         Set<String> actions = new LinkedHashSet<>(user.getActionsList().stream().filter(action -> !isFor(action, bucket)).toList());
         for (String action : access.equals("none") ? List.<String>of() : List.of(access.split(","))) {
             if (!possible.contains(action)) {
-                throw new CommandException("-access is none, or some of " + String.join(", ", possible) + ", got " + action);
+                throw new CommandException("-access must be none or a subset of " + String.join(", ", possible) + ", got " + action);
             }
             actions.add(action + ":" + bucket);
         }

@@ -17,43 +17,42 @@ import java.util.Map;
 
 /** The commands {@code s3.user.*} and {@code s3.accesskey.*}. */
 public final class UserCommands {
-    private static final Flag NAME = Flag.text("name", "", "the user");
-    private static final Flag USER = Flag.text("user", "", "the user");
-    private static final Flag KEY = Flag.text("access_key", "", "id of the key; made up if it is empty");
-    private static final Flag SECRET = Flag.text("secret_key", "", "secret of the key; made up if it is empty");
+    private static final Flag NAME = Flag.text("name", "", "user name");
+    private static final Flag USER = Flag.text("user", "", "user name");
+    private static final Flag KEY = Flag.text("access_key", "", "access key ID; generated if empty when creating a key");
+    private static final Flag SECRET = Flag.text("secret_key", "", "secret access key; generated if empty");
 
     private UserCommands() {}
 
     public static List<ShellCommand> all() {
         return List.of(
-                new SimpleCommand("s3.user.create", "create a user with a key",
-                        "Creates a user without rights; s3.configure and s3.policy.attach give some. The secret is printed once.\n"
-                                + "Example: s3.user.create -name=anna",
+                new SimpleCommand("s3.user.create", "create a user with an access key",
+                        "Creates a user with no permissions; grant them with s3.configure or" + " s3.policy.attach. The secret key is shown only once.\nExample: s3.user.create" + " -name=anna",
                         List.of(NAME, KEY, SECRET), UserCommands::create),
-                new SimpleCommand("s3.user.list", "list the users",
-                        "Lists the users that are kept in the filer, with their keys and rights, without secrets.",
+                new SimpleCommand("s3.user.list", "list users",
+                        "Lists the users stored in the filer, with their access keys and permissions." + " Secret keys are not shown.",
                         List.of(CommandRun.FORM), UserCommands::list),
-                new SimpleCommand("s3.user.show", "show a user", "Shows one user as JSON, without secrets.", List.of(NAME),
+                new SimpleCommand("s3.user.show", "show a user", "Shows a user as JSON, without secret keys.", List.of(NAME),
                         run -> run.json(shown(required(files(run), run.required("name"))))),
-                new SimpleCommand("s3.user.enable", "let a disabled user in again", "Makes the keys of a user valid again.", List.of(NAME),
+                new SimpleCommand("s3.user.enable", "enable a user", "Re-enables a disabled user and its access keys.", List.of(NAME),
                         run -> change(run, "name", user -> user.setDisabled(false))),
-                new SimpleCommand("s3.user.disable", "shut a user out", "Refuses all keys of a user until s3.user.enable.", List.of(NAME),
+                new SimpleCommand("s3.user.disable", "disable a user", "Denies all of a user's access keys until the user is re-enabled with s3.user.enable.", List.of(NAME),
                         run -> change(run, "name", user -> user.setDisabled(true))),
-                new SimpleCommand("s3.user.delete", "delete a user", "Deletes a user with its keys, and takes it out of all groups.",
+                new SimpleCommand("s3.user.delete", "delete a user", "Deletes a user and its access keys, and removes it from all groups.",
                         List.of(NAME), UserCommands::delete),
-                new SimpleCommand("s3.accesskey.create", "give a user one more key",
-                        "Creates a key for a user. The secret is printed once.\nExample: s3.accesskey.create -user=anna",
+                new SimpleCommand("s3.accesskey.create", "create an access key for a user",
+                        "Creates an additional access key for a user. The secret key is shown only" + " once.\nExample: s3.accesskey.create -user=anna",
                         List.of(USER, KEY, SECRET), UserCommands::createKey),
-                new SimpleCommand("s3.accesskey.list", "list the keys of a user", "Lists the ids of a user's keys.", List.of(USER), run -> {
+                new SimpleCommand("s3.accesskey.list", "list a user's access keys", "Lists the IDs of a user's access keys.", List.of(USER), run -> {
                     for (Credential key : required(files(run), run.required("user")).getCredentialsList()) {
                         run.out().println(key.getAccessKey() + "\t" + (key.getStatus().isEmpty() ? "Active" : key.getStatus()));
                     }
                 }),
-                new SimpleCommand("s3.accesskey.delete", "delete a key", "Deletes a key, which is refused from then on.",
+                new SimpleCommand("s3.accesskey.delete", "delete an access key", "Deletes an access key. Requests signed with it are denied from then on.",
                         List.of(USER, KEY),
                         UserCommands::deleteKey),
-                new SimpleCommand("s3.accesskey.rotate", "replace a key by a new one",
-                        "Creates a new key for a user, and deletes the given one.", List.of(USER, KEY), UserCommands::rotate));
+                new SimpleCommand("s3.accesskey.rotate", "rotate an access key",
+                        "Creates a new access key for a user and deletes the given one.", List.of(USER, KEY), UserCommands::rotate));
     }
 
     static IdentityFiles files(CommandRun run) throws ServerCallException {
@@ -63,7 +62,7 @@ public final class UserCommands {
     static Identity required(IdentityFiles files, String name) throws CommandException, IOException {
         Identity.Builder user = Identity.newBuilder();
         if (files.read(IdentityFiles.USERS, name, user)) return user.build();
-        throw new CommandException("there is no user " + name + "; s3.user.list shows those that are there");
+        throw new CommandException("user " + name + " not found; run s3.user.list to see the available users");
     }
 
     /**
@@ -73,7 +72,7 @@ public final class UserCommands {
     public static String account(CommandRun run, String name) throws CommandException, ServerCallException, IOException {
         Identity.Builder user = Identity.newBuilder();
         if (!files(run).read(IdentityFiles.USERS, name, user)) {
-            run.err().println("there is no user " + name + " in the filer, so this has to be one of the gateways' own configuration");
+            run.err().println("user " + name + " not found in the filer; assuming it is defined in the gateways' static configuration");
         }
         return user.getAccount().getId().isEmpty() ? name : user.getAccount().getId();
     }
@@ -104,7 +103,7 @@ public final class UserCommands {
         for (String name : files.names(IdentityFiles.USERS)) {
             boolean isTaken = !name.equals(owner)
                     && required(files, name).getCredentialsList().stream().anyMatch(each -> each.getAccessKey().equals(key));
-            if (isTaken) throw new CommandException("the key " + key + " belongs to " + name);
+            if (isTaken) throw new CommandException("access key " + key + " already belongs to " + name);
         }
     }
 
@@ -116,7 +115,7 @@ public final class UserCommands {
     private static void create(CommandRun run) throws CommandException, ServerCallException, IOException {
         IdentityFiles files = files(run);
         String name = run.required("name");
-        if (files.text(IdentityFiles.USERS, name).isPresent()) throw new CommandException("there is a user " + name + " already");
+        if (files.text(IdentityFiles.USERS, name).isPresent()) throw new CommandException("user " + name + " already exists");
         Credential key = NewKey.of(run);
         requireNew(files, key.getAccessKey(), "");
         files.write(IdentityFiles.USERS, name, Identity.newBuilder().setName(name).addCredentials(key).build());
@@ -168,7 +167,7 @@ public final class UserCommands {
 
     private static void remove(Identity.Builder user, String id) throws CommandException {
         List<Credential> left = user.getCredentialsList().stream().filter(key -> !key.getAccessKey().equals(id)).toList();
-        if (left.size() == user.getCredentialsCount()) throw new CommandException(user.getName() + " has no key " + id);
+        if (left.size() == user.getCredentialsCount()) throw new CommandException("access key " + id + " not found for user " + user.getName());
         user.clearCredentials().addAllCredentials(left);
     }
 

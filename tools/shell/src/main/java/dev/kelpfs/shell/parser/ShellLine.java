@@ -30,7 +30,7 @@ public final class ShellLine {
             char c = command.charAt(i);
             boolean escape = c == '\\' && quote != '\'';
             if (escape) {
-                if (++i == command.length()) throw new IllegalArgumentException("nothing follows the backslash at the end");
+                if (++i == command.length()) throw new IllegalArgumentException("trailing backslash at the end of the command");
                 word.append(command.charAt(i));
             } else if (quote != 0) {
                 if (c == quote) quote = 0;
@@ -43,7 +43,7 @@ public final class ShellLine {
                 word.append(c);
             }
         }
-        if (quote != 0) throw new IllegalArgumentException("the quote " + quote + " is not closed");
+        if (quote != 0) throw new IllegalArgumentException("unterminated " + quote + " quote");
         end(word, words);
         return words;
     }

@@ -44,7 +44,7 @@ public final class Progress implements AutoCloseable {
         this.shownNanos = startNanos;
         screen.open();
         this.repetition = new PeriodicTask(
-                "showing the progress", Thread.ofVirtual().factory(), screen.ticker(), FIRST, this::show).start();
+                "progress display", Thread.ofVirtual().factory(), screen.ticker(), FIRST, this::show).start();
     }
 
     /** Sets how much there is to do, which may be known only later. 0 is unknown. */

@@ -39,7 +39,7 @@ public record ProgressState(String what, String things, long done, long all, lon
         if (bytes > 0) parts.add(size((long) (bytes / seconds)) + "/s");
         else if (done / seconds >= 1) parts.add((long) (done / seconds) + "/s");
         if (secondsLeft() > 0) parts.add(time(secondsLeft()) + " left");
-        else if (share() == 0) parts.add(time(elapsed.toSeconds()) + " so far");
+        else if (share() == 0) parts.add(time(elapsed.toSeconds()) + " elapsed");
         return what + ": " + String.join(", ", parts);
     }
 

@@ -16,8 +16,8 @@ import java.util.List;
 public final class RaftAddCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("id", "", "HTTP address of the new master"),
-            Flag.text("address", "", "its gRPC address, if that is not at the usual port"),
-            Flag.toggle("voter", true, "whether it votes; every master here does")));
+            Flag.text("address", "", "its gRPC address, if not on the default port"),
+            Flag.toggle("voter", true, "add as a voter; all Kelp masters are voters")));
 
     private static final Duration CHANGE = Duration.ofMinutes(2);
 
@@ -28,14 +28,14 @@ public final class RaftAddCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "add a master";
+        return "add a master to the Raft cluster";
     }
 
     @Override
     public String description() {
         return """
-                Lets the master at -id in. It must run, with an empty directory and -peers that name a master of this cluster; it
-                copies everything first and votes from then on. Waits for that.
+                Adds the master at -id to the cluster. It must be running with an empty data directory and with -peers
+                pointing to a master in this cluster. Waits until it has caught up and become a voter.
                 Example: cluster.raft.add -id=10.0.0.4:9333""";
     }
 
@@ -49,12 +49,12 @@ public final class RaftAddCommand implements ShellCommand {
         run.refuseArguments();
         ServerAddress requestedMaster = RaftMembers.requestedMaster(run);
         if (!run.flags().isOn("voter")) {
-            throw new CommandException("-voter=false is not possible: every master votes as soon as it has copied everything");
+            throw new CommandException("-voter=false is not supported: every master becomes a voter once it has caught up");
         }
         RaftAddServerRequest request = RaftAddServerRequest.newBuilder()
                 .setId(requestedMaster.toString()).setAddress(run.flags().text("address")).setVoter(true).build();
         MasterRpc masters = run.session().masters();
-        masters.ask("new master " + requestedMaster, CHANGE, stub -> stub.raftAddServer(request));
+        masters.ask("adding master " + requestedMaster, CHANGE, stub -> stub.raftAddServer(request));
         RaftMembers.ask(masters).print(run.out());
     }
 }

@@ -15,7 +15,7 @@ record RaftMembers(List<Member> members) {
     record Member(String id, String address, String suffrage, boolean leader) {}
 
     static RaftMembers ask(MasterRpc masters) throws ServerCallException {
-        return new RaftMembers(masters.ask("list of masters", MasterRpc.SHORT,
+        return new RaftMembers(masters.ask("listing masters", MasterRpc.SHORT,
                         stub -> stub.raftListClusterServers(RaftListClusterServersRequest.getDefaultInstance()))
                 .getClusterServersList().stream()
                 .map(server -> new Member(server.getId(), server.getAddress(), server.getSuffrage(), server.getIsLeader()))
@@ -28,7 +28,7 @@ record RaftMembers(List<Member> members) {
         try {
             return ServerAddress.parse(id);
         } catch (IllegalArgumentException unreadable) {
-            throw new CommandException("-id must be a master's host and port, such as 10.0.0.4:9333, got \"" + id + "\"");
+            throw new CommandException("-id must be a master's host:port, e.g. 10.0.0.4:9333, got \"" + id + "\"");
         }
     }
 

@@ -18,13 +18,13 @@ public final class RaftPsCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "list the masters and the leader";
+        return "list the Raft members and the leader";
     }
 
     @Override
     public String description() {
         return """
-                Lists the masters that vote, with the id that the other cluster.raft commands take.""";
+                Lists the voting masters, with the ids used by the other cluster.raft commands.""";
     }
 
     @Override

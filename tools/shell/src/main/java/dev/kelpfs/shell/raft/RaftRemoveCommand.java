@@ -16,7 +16,7 @@ import java.util.List;
 /** {@code cluster.raft.remove}. */
 public final class RaftRemoveCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("id", "", "the master, as cluster.raft.ps names it")));
+            Flag.text("id", "", "id of the master, as shown by cluster.raft.ps")));
 
     private static final Duration CHANGE = Duration.ofMinutes(2);
 
@@ -27,14 +27,14 @@ public final class RaftRemoveCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "remove a master";
+        return "remove a master from the Raft cluster";
     }
 
     @Override
     public String description() {
         return """
-                Takes a master out, also the one that leads: another one leads then. Its process goes on running and can be stopped.
-                The list of members is kept by the masters themselves, so -peers need not be changed at once.
+                Removes a master; if it is the leader, leadership is transferred first. Its process keeps running and can
+                then be stopped. The masters persist the membership, so -peers does not need to be updated right away.
                 Example: cluster.raft.remove -id=10.0.0.4:9333""";
     }
 
@@ -50,13 +50,13 @@ public final class RaftRemoveCommand implements ShellCommand {
         RaftRemoveServerRequest request = RaftRemoveServerRequest.newBuilder().setId(requestedMaster.toString()).setForce(true).build();
         MasterRpc masters = run.session().masters();
         if (RaftMembers.ask(masters).leads(requestedMaster)) handOver(masters);
-        masters.ask("removal of master " + requestedMaster, CHANGE, stub -> stub.raftRemoveServer(request));
+        masters.ask("removing master " + requestedMaster, CHANGE, stub -> stub.raftRemoveServer(request));
         RaftMembers.ask(masters).print(run.out());
     }
 
     /** Transfers the leadership before the leader is removed, so that the cluster does not have to wait for an election. */
     private static void handOver(MasterRpc masters) throws ServerCallException {
-        masters.ask("transfer of leadership", CHANGE,
+        masters.ask("leadership transfer", CHANGE,
                 stub -> stub.raftLeadershipTransfer(RaftLeadershipTransferRequest.getDefaultInstance()));
     }
 }

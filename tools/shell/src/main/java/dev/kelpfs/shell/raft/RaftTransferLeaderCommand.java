@@ -15,8 +15,8 @@ import java.util.List;
 /** {@code cluster.raft.transferLeader}. */
 public final class RaftTransferLeaderCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("id", "", "the master that is to lead, as cluster.raft.ps names it; any if empty"),
-            Flag.text("address", "", "its gRPC address, instead of -id")));
+            Flag.text("id", "", "id of the new leader, as shown by cluster.raft.ps; defaults to any other master"),
+            Flag.text("address", "", "gRPC address of the new leader; alternative to -id")));
 
     private static final Duration CHANGE = Duration.ofSeconds(30);
 
@@ -27,13 +27,13 @@ public final class RaftTransferLeaderCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "transfer the leadership to another master";
+        return "transfer leadership to another master";
     }
 
     @Override
     public String description() {
         return """
-                Hands leadership over: to the master that is named, or to any other that is well. No request is lost by it.
+                Transfers leadership to the given master, or to any other healthy master. No requests are lost.
                 Example: cluster.raft.transferLeader -id=10.0.0.4:9333""";
     }
 
@@ -50,7 +50,7 @@ public final class RaftTransferLeaderCommand implements ShellCommand {
                 .setTargetId(run.flags().text("id")).setTargetAddress(run.flags().text("address")).build();
         RaftMembers.ask(masters).print(run.out());
         RaftLeadershipTransferResponse done =
-                masters.ask("transfer of leadership", CHANGE, stub -> stub.raftLeadershipTransfer(request));
-        run.out().println("leadership went from " + done.getPreviousLeader() + " to " + done.getNewLeader());
+                masters.ask("leadership transfer", CHANGE, stub -> stub.raftLeadershipTransfer(request));
+        run.out().println("leadership transferred from " + done.getPreviousLeader() + " to " + done.getNewLeader());
     }
 }

@@ -16,13 +16,13 @@ import java.util.regex.PatternSyntaxException;
 /** Chooses files by flags: names, sizes and ages. */
 final class FileFilter {
     static final List<Flag> FLAGS = List.of(
-            Flag.text("include", "", "only names that match, such as *.jpg"),
-            Flag.text("exclude", "", "exclude names that match"),
-            Flag.integer("minSize", -1, "smallest file in bytes; -1 for any"),
-            Flag.integer("maxSize", -1, "largest file in bytes; -1 for any"),
-            Flag.integer("minAge", -1, "seconds since the file was created, at least; -1 for any"),
-            Flag.integer("maxAge", -1, "seconds since the file was created, at most; -1 for any"),
-            Flag.integer("minCacheAge", -1, "seconds since its content was fetched, at least; -1 for any"));
+            Flag.text("include", "", "include only names that match this pattern, e.g. *.jpg"),
+            Flag.text("exclude", "", "exclude names that match this pattern"),
+            Flag.integer("minSize", -1, "minimum file size in bytes; -1 means no limit"),
+            Flag.integer("maxSize", -1, "maximum file size in bytes; -1 means no limit"),
+            Flag.integer("minAge", -1, "minimum seconds since the file was created; -1 means no limit"),
+            Flag.integer("maxAge", -1, "maximum seconds since the file was created; -1 means no limit"),
+            Flag.integer("minCacheAge", -1, "minimum seconds since the file was cached; -1 means no limit"));
 
     private final FlagValues flags;
     private final long nowSeconds;
@@ -47,7 +47,7 @@ final class FileFilter {
         try {
             return text.isEmpty() ? path -> otherwise : FileSystems.getDefault().getPathMatcher("glob:" + text);
         } catch (PatternSyntaxException wrong) {
-            throw new CommandException("-" + flag + " is no pattern such as *.jpg: " + wrong.getMessage());
+            throw new CommandException("-" + flag + " is not a valid glob pattern (e.g. *.jpg): " + wrong.getMessage());
         }
     }
 

@@ -61,7 +61,7 @@ record MountedDirectory(FilerClient filer, RemoteDefinitions definitions, String
             RemoteDefinitions definitions = new RemoteDefinitions(filer, run.session().clock());
             for (String path : paths) {
                 Location found = definitions.mounts().locate(path)
-                        .orElseThrow(() -> new CommandException(path + " is not below a mount; remote.mount lists them"));
+                        .orElseThrow(() -> new CommandException(path + " is not under a remote mount; run remote.mount to list the mounts"));
                 String key = found.key().isEmpty() || found.key().endsWith("/") ? found.key() : found.key() + "/";
                 work.run(new MountedDirectory(filer, definitions, path, new Location(found.storage(), found.bucket(), key)));
             }
@@ -75,20 +75,18 @@ record MountedDirectory(FilerClient filer, RemoteDefinitions definitions, String
         String path = run.required("dir");
         while (path.length() > 1 && path.endsWith("/")) path = path.substring(0, path.length() - 1);
         if (!path.startsWith("/") || path.length() == 1) {
-            throw new CommandException("-dir must be a directory such as /buckets/x, got " + path);
+            throw new CommandException("-dir must be an absolute directory such as /buckets/x, got " + path);
         }
         return path;
     }
 
     /** Updates the entries from the remote storage, and prints a summary. */
     void syncNames(CommandRun run, boolean deletes) throws IOException, CommandException {
-        try (RemoteStorage storage = definitions.open(location.storage()); Progress progress = run.progress("reading names", "objects")) {
+        try (RemoteStorage storage = definitions.open(location.storage()); Progress progress = run.progress("syncing metadata", "objects")) {
             Map<Action, Integer> counts = new MetadataSync(filer, storage, path, location).run(deletes, () -> progress.add(1, 0));
-            run.out().println(path + ": " + counts.getOrDefault(Action.CREATE, 0) + " new, " + counts.getOrDefault(Action.UPDATE, 0)
-                    + " replaced, " + counts.getOrDefault(Action.DELETE, 0) + " deleted, " + counts.getOrDefault(Action.SAME, 0)
-                    + " as before, " + counts.getOrDefault(Action.KEEP, 0) + " changed here and kept");
+            run.out().println(path + ": " + counts.getOrDefault(Action.CREATE, 0) + " created, " + counts.getOrDefault(Action.UPDATE, 0) + " updated, " + counts.getOrDefault(Action.DELETE, 0) + " deleted, " + counts.getOrDefault(Action.SAME, 0) + " unchanged, " + counts.getOrDefault(Action.KEEP, 0) + " skipped (modified locally)");
             int unusable = counts.getOrDefault(Action.UNUSABLE, 0);
-            if (unusable > 0) throw new CommandException(unusable + " objects have keys that are no paths of files, and are not shown");
+            if (unusable > 0) throw new CommandException(unusable + " objects were skipped because their keys are not valid file paths");
         }
     }
 

@@ -20,13 +20,13 @@ public final class RemoteCacheCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "fetch the content of files in a mounted bucket";
+        return "cache the content of files in a mounted bucket";
     }
 
     @Override
     public String description() {
         return """
-                Updates the listing of a mounted bucket, and then fetches the content of all files that have no local copy.
+                Syncs the metadata of a mounted bucket, then fetches the content of all files that are not cached yet.
 
                     remote.cache -dir=/buckets/photos/2026 -include=*.jpg""";
     }
@@ -34,13 +34,13 @@ public final class RemoteCacheCommand implements ShellCommand {
     @Override
     public FlagTable flags() {
         List<Flag> flags = new ArrayList<>(FileFilter.FLAGS);
-        flags.add(Flag.text("dir", "", "a mounted directory, or a directory below it"));
-        flags.add(Flag.toggle("deleteLocalExtra", true, "also delete files whose objects were deleted"));
-        flags.add(Flag.toggle("dryRun", false, "only list the files"));
-        flags.add(Flag.toggle("cacheContent", true, "-cacheContent=false only updates the names"));
+        flags.add(Flag.text("dir", "", "mounted directory or one of its subdirectories"));
+        flags.add(Flag.toggle("deleteLocalExtra", true, "also delete local files whose remote objects were deleted"));
+        flags.add(Flag.toggle("dryRun", false, "only list the files that would be cached"));
+        flags.add(Flag.toggle("cacheContent", true, "use -cacheContent=false to sync only the metadata"));
         for (String number : List.of("concurrent", "chunkConcurrency", "downloadConcurrency")) {
-            flags.add(Flag.integer(number, 0, "how much is fetched at a time")
-                    .unneeded("files are fetched one after the other, and the filer reads several parts of each at a time"));
+            flags.add(Flag.integer(number, 0, "download concurrency")
+                    .unneeded("files are fetched one at a time, and the filer downloads each in parallel parts"));
         }
         return FlagTable.bare(flags);
     }
@@ -81,7 +81,7 @@ public final class RemoteCacheCommand implements ShellCommand {
             }));
         }
         run.out().println(fetched[0] + " files fetched");
-        if (!failed.isEmpty()) throw new CommandException(failed.size() + " files could not be fetched");
+        if (!failed.isEmpty()) throw new CommandException("failed to fetch " + failed.size() + " files");
     }
 
     /** Visits only files that match and have no local copy. */

@@ -46,14 +46,14 @@ public final class RemoteConfigureCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "define a remote storage, or list them";
+        return "configure or list remote storage";
     }
 
     @Override
     public String description() {
         return """
-                Defines a storage whose buckets can be mounted, or replaces its definition. Without -name all are listed, with
-                their secrets hidden. -type names the provider; s3 is for every storage that speaks the protocol of Amazon S3.
+                Creates or replaces a remote storage configuration, whose buckets can then be mounted. Without -name, lists
+                all configurations with secrets redacted. -type selects the provider; use s3 for any S3-compatible service.
 
                     remote.configure -name=cloud1 -type=s3 -s3.access_key=xyz -s3.secret_key=yyy -s3.endpoint=https://s3.example.com""";
     }
@@ -61,17 +61,17 @@ public final class RemoteConfigureCommand implements ShellCommand {
     @Override
     public FlagTable flags() {
         List<Flag> flags = new ArrayList<>(List.of(
-                Flag.text("name", "", "name of the storage: letters and digits"),
+                Flag.text("name", "", "name of the remote storage; letters and digits only"),
                 Flag.text("type", "s3", "s3, azure, gcs, b2, aliyun, tencent, baidu, wasabi, filebase, storj or contabo"),
-                Flag.toggle("delete", false, "delete the definition"),
-                Flag.text("s3.access_key", "", "access key; empty for requests without credentials"),
+                Flag.toggle("delete", false, "delete the configuration"),
+                Flag.text("s3.access_key", "", "access key; leave empty for anonymous access"),
                 Flag.text("s3.secret_key", "", "secret key"),
                 Flag.text("s3.region", "us-east-2", "region"),
-                Flag.text("s3.endpoint", "", "address; empty for Amazon's own"),
-                Flag.text("s3.storage_class", "", "storage class of uploaded objects"),
-                Flag.toggle("s3.force_path_style", true, "use path-style addresses of buckets"),
-                Flag.toggle("s3.v4_signature", false, "no effect: requests are always signed by version 4"),
-                Flag.toggle("s3.support_tagging", true, "the storage has tags")));
+                Flag.text("s3.endpoint", "", "endpoint URL; defaults to Amazon S3"),
+                Flag.text("s3.storage_class", "", "storage class for uploaded objects"),
+                Flag.toggle("s3.force_path_style", true, "use path-style bucket addressing"),
+                Flag.toggle("s3.v4_signature", false, "no effect; requests always use Signature Version 4"),
+                Flag.toggle("s3.support_tagging", true, "whether the service supports object tagging")));
         PROVIDERS.forEach((provider, keys) -> keys.forEach(key -> flags.add(Flag.text(provider + "." + key, "", key.replace('_', ' ')))));
         return FlagTable.bare(flags);
     }
@@ -88,7 +88,7 @@ public final class RemoteConfigureCommand implements ShellCommand {
                 return;
             }
             if (!name.matches("[A-Za-z][A-Za-z0-9]*")) {
-                throw new CommandException("-name must be a letter, then letters and digits, got \"" + name + "\"");
+                throw new CommandException("-name must start with a letter and contain only letters and digits, got \"" + name + "\"");
             }
             if (flags.isOn("delete")) definitions.delete(name);
             else definitions.save(definition(flags));
@@ -107,7 +107,7 @@ public final class RemoteConfigureCommand implements ShellCommand {
         for (Flag flag : flags().flags()) {
             if (!flag.name().startsWith(type + ".")) {
                 if (flag.name().indexOf('.') < 0 || !flags.isGiven(flag.name())) continue;
-                throw new CommandException("-" + flag.name() + " has no effect on a storage of -type=" + type);
+                throw new CommandException("-" + flag.name() + " does not apply to -type=" + type);
             }
             String field = PREFIXES.getOrDefault(type, type) + flag.name().substring(type.length()).replace('.', '_');
             FieldDescriptor target = RemoteConf.getDescriptor().findFieldByName(FIELDS.getOrDefault(flag.name(), field));
@@ -127,7 +127,7 @@ public final class RemoteConfigureCommand implements ShellCommand {
             RemoteStorages.open(storage, EndpointPolicy.ANY).close();
             return storage;
         } catch (IllegalArgumentException wrong) {
-            throw new CommandException("the definition cannot be used: " + wrong.getMessage());
+            throw new CommandException("invalid remote storage configuration: " + wrong.getMessage());
         }
     }
 

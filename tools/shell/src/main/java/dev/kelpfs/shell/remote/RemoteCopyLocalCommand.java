@@ -21,15 +21,15 @@ public final class RemoteCopyLocalCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "upload the files that a mounted bucket lacks";
+        return "upload local files that are missing from a mounted bucket";
     }
 
     @Override
     public String description() {
         return """
-                Uploads the files of a mounted directory whose objects are missing, once. weed filer.remote.sync does so all the
-                time, and knows what was changed. With -delete, objects that have no file here are deleted when all files are
-                uploaded: run remote.meta.sync before, or those that other programs have added go, too.
+                Does a one-time upload of the files in a mounted directory that are missing remotely; weed filer.remote.sync
+                does this continuously and tracks changes. With -delete, remote objects with no local file are deleted after
+                the upload; run remote.meta.sync first, or objects added by other clients will be deleted too.
 
                     remote.copy.local -dir=/buckets/photos -dryRun""";
     }
@@ -37,12 +37,12 @@ public final class RemoteCopyLocalCommand implements ShellCommand {
     @Override
     public FlagTable flags() {
         List<Flag> flags = new ArrayList<>(FileFilter.FLAGS);
-        flags.add(Flag.text("dir", "", "a mounted directory, or a directory below it"));
-        flags.add(Flag.toggle("forceUpdate", false, "also upload files whose objects are there, and replace these"));
-        flags.add(Flag.toggle("delete", false, "also delete objects that have no file here; only names choose among them"));
-        flags.add(Flag.toggle("dryRun", false, "only list what would be done"));
-        flags.add(Flag.integer("concurrent", 0, "how many files are uploaded at a time")
-                .unneeded("files are uploaded one after the other; weed filer.remote.sync uploads 32 at a time"));
+        flags.add(Flag.text("dir", "", "mounted directory or one of its subdirectories"));
+        flags.add(Flag.toggle("forceUpdate", false, "also upload files that exist remotely, overwriting them"));
+        flags.add(Flag.toggle("delete", false, "also delete remote objects that have no local file; only the name filters apply to them"));
+        flags.add(Flag.toggle("dryRun", false, "only list the planned operations"));
+        flags.add(Flag.integer("concurrent", 0, "upload concurrency")
+                .unneeded("files are uploaded one at a time; weed filer.remote.sync uploads 32 in parallel"));
         return FlagTable.bare(flags);
     }
 
@@ -56,14 +56,13 @@ public final class RemoteCopyLocalCommand implements ShellCommand {
             List<String> failed = new ArrayList<>();
             int uploaded = each(run, "COPY", update.uploads(), update::upload, failed);
             if (!failed.isEmpty()) {
-                throw new CommandException(failed.size() + " files could not be uploaded, such as " + failed.getFirst()
-                        + "; nothing was deleted");
+                throw new CommandException("failed to upload " + failed.size() + " files, including " + failed.getFirst() + "; nothing was deleted");
             }
             List<String> surplus = run.flags().isOn("delete") ? update.surplus() : List.of();
             surplus = surplus.stream().filter(filter::matchesName).toList();
             int deleted = each(run, "DELETE", surplus, update::delete, failed);
             run.out().println(uploaded + " files uploaded, " + deleted + " objects deleted");
-            if (!failed.isEmpty()) throw new CommandException(failed.size() + " objects could not be deleted");
+            if (!failed.isEmpty()) throw new CommandException("failed to delete " + failed.size() + " objects");
         }
     }
 

@@ -48,14 +48,14 @@ final class RemoteDefinitions {
         try {
             return RemoteConf.parseFrom(file.getContent());
         } catch (InvalidProtocolBufferException damaged) {
-            throw new IOException(RemoteMounts.DIRECTORY + "/" + file.getName() + " is not understood: " + damaged.getMessage(), damaged);
+            throw new IOException("cannot parse " + RemoteMounts.DIRECTORY + "/" + file.getName() + ": " + damaged.getMessage(), damaged);
         }
     }
 
     /** @throws CommandException if there is no such storage */
     RemoteStorage open(String name) throws IOException, CommandException {
         Optional<Entry> file = filer.find(RemoteMounts.DIRECTORY + "/" + name + RemoteMounts.CONFIGURATION_SUFFIX);
-        if (file.isEmpty()) throw new CommandException("there is no remote storage " + name + "; remote.configure lists and makes them");
+        if (file.isEmpty()) throw new CommandException("remote storage " + name + " not found; use remote.configure to list or create one");
         return RemoteStorages.open(parse(file.get()), EndpointPolicy.ANY);
     }
 
@@ -65,13 +65,12 @@ final class RemoteDefinitions {
 
     void delete(String name) throws IOException {
         if (filer.find(RemoteMounts.DIRECTORY + "/" + name + RemoteMounts.CONFIGURATION_SUFFIX).isEmpty()) {
-            throw new IOException("there is no remote storage " + name + "; remote.configure without flags lists them");
+            throw new IOException("remote storage " + name + " not found; run remote.configure without flags to list the configurations");
         }
         List<String> using = mounts().all().entrySet().stream()
                 .filter(mount -> mount.getValue().getName().equals(name)).map(Map.Entry::getKey).toList();
         if (!using.isEmpty()) {
-            throw new IOException(name + " is mounted at " + String.join(", ", using) + ", whose files could not be read without it;"
-                    + " end that with remote.unmount first");
+            throw new IOException(name + " is still mounted at " + String.join(", ", using) + ", where files would become unreadable; run remote.unmount first");
         }
         filer.delete(DeleteEntryRequest.newBuilder()
                 .setDirectory(RemoteMounts.DIRECTORY).setName(name + RemoteMounts.CONFIGURATION_SUFFIX).setIsDeleteData(true).build());

@@ -17,14 +17,14 @@ public final class RemoteMetaSyncCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "update the listing of a mounted bucket";
+        return "sync the metadata of a mounted bucket";
     }
 
     @Override
     public String description() {
         return """
-                Reads the listing of a mounted bucket again and updates the files. If an object was replaced, the old content of
-                its file is deleted. Files that were changed locally are not updated.
+                Lists a mounted bucket again and updates the local metadata. If an object was overwritten, its cached
+                content is dropped. Locally modified files are not updated.
 
                     remote.meta.sync -dir=/buckets/photos""";
     }
@@ -32,10 +32,10 @@ public final class RemoteMetaSyncCommand implements ShellCommand {
     @Override
     public FlagTable flags() {
         return FlagTable.bare(List.of(
-                Flag.text("dir", "", "a mounted directory, or a directory below it"),
-                Flag.toggle("delete", true, "also delete files whose objects were deleted"),
-                Flag.toggle("statFiles", false, "ask for each new object how it is encoded")
-                        .later("look-up of encodings; objects that are stored as gzip data are read as such")));
+                Flag.text("dir", "", "mounted directory or one of its subdirectories"),
+                Flag.toggle("delete", true, "also delete local files whose remote objects were deleted"),
+                Flag.toggle("statFiles", false, "look up the content encoding of each new object")
+                        .later("content encoding lookup; gzip-encoded objects are read as gzip data")));
     }
 
     @Override

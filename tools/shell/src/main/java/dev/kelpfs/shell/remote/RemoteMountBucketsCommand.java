@@ -31,14 +31,14 @@ public final class RemoteMountBucketsCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "mount all buckets of a remote storage as buckets";
+        return "mount all remote buckets as local buckets";
     }
 
     @Override
     public String description() {
         return """
-                Mounts each bucket of a storage as a bucket of the same name here; see remote.mount. Buckets that are mounted already are
-                left alone. Without -apply it only lists them.
+                Mounts each remote bucket as a local bucket with the same name; see remote.mount. Buckets that are already
+                mounted are skipped. Without -apply, only lists the buckets.
 
                     remote.mount.buckets -remote=cloud1 -bucketPattern=photos-* -apply""";
     }
@@ -46,10 +46,10 @@ public final class RemoteMountBucketsCommand implements ShellCommand {
     @Override
     public FlagTable flags() {
         return FlagTable.bare(List.of(
-                Flag.text("remote", "", "name of the storage"),
-                Flag.text("bucketPattern", "", "only buckets whose names match, such as photos-*"),
-                Flag.toggle("trimBucketSuffix", true, "leave out four digits at the end of a name, which filer.remote.gateway adds"),
-                Flag.toggle("apply", false, "mount them; otherwise they are only listed")));
+                Flag.text("remote", "", "name of the remote storage"),
+                Flag.text("bucketPattern", "", "mount only buckets that match this pattern, e.g. photos-*"),
+                Flag.toggle("trimBucketSuffix", true, "strip the four-digit suffix added by filer.remote.gateway"),
+                Flag.toggle("apply", false, "mount the buckets; without this flag, do a dry run")));
     }
 
     @Override
@@ -67,7 +67,7 @@ public final class RemoteMountBucketsCommand implements ShellCommand {
                 String name = run.flags().isOn("trimBucketSuffix") ? RANDOM_SUFFIX.matcher(bucket).replaceFirst("") : bucket;
                 String other = bucketsByPath.put(parent + "/" + name, bucket);
                 if (other != null) {
-                    throw new CommandException(other + " and " + bucket + " would both be " + name + "; add -trimBucketSuffix=false");
+                    throw new CommandException(other + " and " + bucket + " would both be mounted as " + name + "; use -trimBucketSuffix=false");
                 }
             }
         }
@@ -78,15 +78,15 @@ public final class RemoteMountBucketsCommand implements ShellCommand {
             RemoteMountCommand.mount(run, filer, definitions, each.getKey(),
                     RemoteStorageLocation.newBuilder().setName(storage).setBucket(each.getValue()).setPath("/").build(), false);
         }
-        if (bucketsByPath.isEmpty()) run.out().println("no bucket of " + storage + " is left to mount");
-        else if (!run.flags().isOn("apply")) run.out().println("nothing was mounted; -apply does it");
+        if (bucketsByPath.isEmpty()) run.out().println("no unmounted buckets found in " + storage);
+        else if (!run.flags().isOn("apply")) run.out().println("dry run: nothing mounted; use -apply to mount the buckets");
     }
 
     private static PathMatcher wanted(String pattern) throws CommandException {
         try {
             return pattern.isEmpty() ? name -> true : FileSystems.getDefault().getPathMatcher("glob:" + pattern);
         } catch (PatternSyntaxException wrong) {
-            throw new CommandException("-bucketPattern is no pattern such as photos-*: " + wrong.getMessage());
+            throw new CommandException("-bucketPattern is not a valid glob pattern (e.g. photos-*): " + wrong.getMessage());
         }
     }
 }

@@ -36,14 +36,14 @@ public final class RemoteMountCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "mount a bucket of a remote storage as a directory, or list the mounts";
+        return "mount a remote bucket as a directory, or list mounts";
     }
 
     @Override
     public String description() {
         return """
-                Shows the objects of a bucket, or those below a path in it, as files of a directory. Names and sizes are available
-                immediately; the first read of a file fetches its content into the cluster. weed filer.remote.sync writes changes
+                Exposes a remote bucket, or a path within it, as a local directory. Metadata is available
+                immediately; a file's content is cached in the cluster on first read. weed filer.remote.sync writes changes
                 back.
 
                     remote.mount -dir=/buckets/photos -remote=cloud1/photos""";
@@ -52,13 +52,13 @@ public final class RemoteMountCommand implements ShellCommand {
     @Override
     public FlagTable flags() {
         return FlagTable.bare(List.of(
-                Flag.text("dir", "", "directory to make; none lists the mounts"),
+                Flag.text("dir", "", "mount point to create; if empty, list the mounts"),
                 Flag.text("remote", "", "storage/bucket or storage/bucket/path"),
-                Flag.toggle("nonempty", false, "allow a directory that is not empty"),
-                Flag.text("metadataStrategy", "eager", "when names are read: eager or lazy")
-                        .unneeded("all names are read now; remote.meta.sync reads them again"),
-                Flag.integer("listingCacheTTL", 0, "seconds for which listings hold")
-                        .unneeded("names stay until remote.meta.sync reads them again")));
+                Flag.toggle("nonempty", false, "allow mounting on a non-empty directory"),
+                Flag.text("metadataStrategy", "eager", "when to load metadata: eager or lazy")
+                        .unneeded("metadata is always loaded eagerly; use remote.meta.sync to refresh it"),
+                Flag.integer("listingCacheTTL", 0, "listing cache TTL in seconds")
+                        .unneeded("metadata is kept until remote.meta.sync refreshes it")));
     }
 
     @Override
@@ -90,12 +90,12 @@ public final class RemoteMountCommand implements ShellCommand {
             boolean mayHaveFiles) throws IOException, CommandException {
         try (RemoteStorage storage = definitions.open(location.getName())) {
             if (!storage.buckets().contains(location.getBucket())) {
-                throw new CommandException("there is no bucket " + location.getBucket() + " at " + location.getName());
+                throw new CommandException("bucket " + location.getBucket() + " not found in " + location.getName());
             }
         }
-        if (definitions.mounts().all().containsKey(path)) throw new CommandException(path + " is mounted already; see remote.unmount");
+        if (definitions.mounts().all().containsKey(path)) throw new CommandException(path + " is already mounted; see remote.unmount");
         if (!mayHaveFiles && !filer.list(path, "", "", 1).isEmpty()) {
-            throw new CommandException(path + " is not empty; -nonempty mounts there nevertheless, and keeps its files");
+            throw new CommandException(path + " is not empty; use -nonempty to mount anyway and keep its files");
         }
         makeDirectory(run, filer, path, location.getName());
         definitions.mount(path, location);
@@ -111,8 +111,7 @@ public final class RemoteMountCommand implements ShellCommand {
         try {
             filer.fetchRemote(probe.get());
         } catch (IOException unreadable) {
-            throw new CommandException(path + " has its names, but the filer cannot read files there: " + unreadable.getMessage()
-                    + "; mend that, or undo it with remote.unmount -dir=" + path);
+            throw new CommandException("metadata for " + path + " was synced, but the filer cannot read its files: " + unreadable.getMessage() + "; fix the problem, or undo the mount with remote.unmount -dir=" + path);
         }
     }
 
@@ -150,7 +149,7 @@ public final class RemoteMountCommand implements ShellCommand {
     private static RemoteStorageLocation location(String text) throws CommandException {
         String[] parts = text.split("/", 3);
         if (parts.length < 2 || parts[0].isEmpty() || parts[1].isEmpty()) {
-            throw new CommandException("-remote looks like storage/bucket or storage/bucket/path, got \"" + text + "\"");
+            throw new CommandException("-remote must be storage/bucket or storage/bucket/path, got \"" + text + "\"");
         }
         return RemoteStorageLocation.newBuilder().setName(parts[0]).setBucket(parts[1]).setPath(parts.length == 2 ? "/" : "/" + parts[2])
                 .build();

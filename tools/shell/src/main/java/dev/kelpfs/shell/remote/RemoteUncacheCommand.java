@@ -26,14 +26,14 @@ public final class RemoteUncacheCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "delete the local copies of files in a mounted bucket";
+        return "evict cached content of files in a mounted bucket";
     }
 
     @Override
     public String description() {
         return """
-                Deletes the local copy of the content of files that are also in the remote storage. Files with changes that were
-                not written back are skipped, and so are those whose object was replaced or deleted there. The next read fetches the
+                Evicts the cached content of files that also exist in the remote storage. Skips files with changes that have
+                not been written back, and files whose remote object was overwritten or deleted. The next read fetches the
                 content again.
 
                     remote.uncache -dir=/buckets/photos -minSize=1048576""";
@@ -42,7 +42,7 @@ public final class RemoteUncacheCommand implements ShellCommand {
     @Override
     public FlagTable flags() {
         List<Flag> flags = new ArrayList<>(FileFilter.FLAGS);
-        flags.add(Flag.text("dir", "", "a mounted directory, or a directory below it; none for all mounts"));
+        flags.add(Flag.text("dir", "", "mounted directory or one of its subdirectories; defaults to all mounts"));
         return FlagTable.bare(flags);
     }
 
@@ -53,7 +53,7 @@ public final class RemoteUncacheCommand implements ShellCommand {
             int[] freed = new int[1];
             int[] onlyHere = new int[1];
             Map<String, String> objects = directory.objects();
-            try (Progress progress = run.progress("looking", "files")) {
+            try (Progress progress = run.progress("scanning", "files")) {
                 directory.visit((parent, file) -> {
                     progress.add(1, 0);
                     boolean isInBoth = file.getChunksCount() > 0 && MetadataRule.isUnchanged(file)
@@ -68,11 +68,9 @@ public final class RemoteUncacheCommand implements ShellCommand {
                 });
             }
             if (onlyHere[0] > 0) {
-                run.out().println(onlyHere[0] + " files keep theirs, because " + directory.location().storage()
-                        + " does not have it any more; see remote.meta.sync");
+                run.out().println("kept " + onlyHere[0] + " cached files whose content no longer exists in " + directory.location().storage() + "; see remote.meta.sync");
             }
-            run.out().println(directory.path() + ": the content of "
-                    + freed[0] + " files is only at " + directory.location().storage() + " now");
+            run.out().println(directory.path() + ": evicted " + freed[0] + " files; their content is now only in " + directory.location().storage());
         });
     }
 

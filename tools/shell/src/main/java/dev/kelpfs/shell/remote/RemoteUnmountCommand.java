@@ -32,15 +32,15 @@ public final class RemoteUnmountCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "unmount a bucket, without changing it";
+        return "unmount a remote bucket without modifying it";
     }
 
     @Override
     public String description() {
         return """
-                Unmounts a directory and removes the files that came from the remote storage, which is not changed. Refused if
-                the storage does not have the content of some files, because they were changed here and not written back, or deleted
-                there; with -force they stay here.
+                Unmounts a directory and removes the files that came from the remote storage, which is not modified.
+                Rejected if some content exists only locally, because it was not written back or was deleted remotely;
+                -force unmounts anyway and keeps those files.
 
                     remote.unmount -dir=/buckets/photos""";
     }
@@ -49,26 +49,23 @@ public final class RemoteUnmountCommand implements ShellCommand {
     public FlagTable flags() {
         return FlagTable.bare(List.of(
                 Flag.text("dir", "", "mounted directory"),
-                Flag.toggle("force", false, "unmount even if the storage does not have the content of some files; they stay here")));
+                Flag.toggle("force", false, "unmount even if some content exists only locally; those files are kept")));
     }
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException {
         MountedDirectory.run(run, directory -> {
             if (!directory.definitions().mounts().all().containsKey(directory.path())) {
-                throw new CommandException(directory.path() + " is below a mount; unmount the mounted directory itself");
+                throw new CommandException(directory.path() + " is not a mount point; unmount the mounted directory itself");
             }
             boolean isForced = run.flags().isOn("force");
             Set<String> onlyHere = onlyHere(directory, isForced);
             if (!onlyHere.isEmpty() && !isForced) {
-                throw new CommandException(onlyHere.size() + " files were changed here and not written back, or deleted or replaced at "
-                        + directory.location().storage() + ", such as "
-                        + String.join(", ", onlyHere.stream().limit(MAX_LISTED).toList())
-                        + "; run weed filer.remote.sync, or unmount with -force, which keeps them here");
+                throw new CommandException(onlyHere.size() + " files have local changes that were not written back, or were deleted or overwritten in " + directory.location().storage() + ", including " + String.join(", ", onlyHere.stream().limit(MAX_LISTED).toList()) + "; run weed filer.remote.sync, or use -force to unmount and keep them");
             }
             // The mount is removed first, so that the deletion of the files is not replicated to the storage.
             directory.definitions().unmount(directory.path());
-            try (Progress progress = run.progress("removing", "names")) {
+            try (Progress progress = run.progress("removing", "entries")) {
                 remove(directory.filer(), directory.path(), onlyHere, progress);
             }
         });

@@ -31,7 +31,7 @@ final class BrokerUrl {
      */
     static Map<String, String> settings(String kind, String text) throws CommandException {
         List<String> schemes = SCHEMES.get(kind);
-        if (schemes == null) throw new CommandException("-url has no effect on a target of -kind=" + kind);
+        if (schemes == null) throw new CommandException("-url does not apply to -kind=" + kind);
         List<String> hosts = new ArrayList<>();
         Map<String, String> common = Map.of();
         for (String each : text.split(",")) {
@@ -41,7 +41,7 @@ final class BrokerUrl {
             String path = url.getRawPath().replaceFirst("^/", "");
             if (!path.isEmpty()) settings.put("virtual_host", decoded(path));
             if (!hosts.isEmpty() && !settings.equals(common)) {
-                throw new CommandException("the addresses of -url may differ in the host only");
+                throw new CommandException("the URLs in -url may differ only in the host");
             }
             common = settings;
             hosts.add(url.getPort() < 0 ? url.getHost() : url.getHost() + ":" + url.getPort());
@@ -60,8 +60,7 @@ final class BrokerUrl {
         } catch (URISyntaxException wrong) {
             // The message below says enough, and that of the exception has the whole text.
         }
-        throw new CommandException("-url looks like " + schemes.getFirst() + "://user:password@host:port" + (hasPath ? "/virtual-host" : "")
-                + ", or begins with " + schemes.getLast() + ":// to encrypt");
+        throw new CommandException("-url must have the form " + schemes.getFirst() + "://user:password@host:port" + (hasPath ? "/virtual-host" : "") + "; use " + schemes.getLast() + ":// for TLS");
     }
 
     /** @param user nothing, a name with a password, or a token of NATS */

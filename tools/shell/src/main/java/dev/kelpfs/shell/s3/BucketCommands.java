@@ -27,34 +27,34 @@ import java.util.Map;
 
 /** The commands that create, list, change and delete buckets. */
 public final class BucketCommands {
-    private static final Flag NAME = Flag.text("name", "", "the bucket");
+    private static final Flag NAME = Flag.text("name", "", "bucket name");
     private static final String ENABLED = "Enabled";
 
     private BucketCommands() {}
 
     public static List<ShellCommand> all() {
         return List.of(
-                new SimpleCommand("s3.bucket.list", "list the buckets", "Lists all buckets with their size, quota and owner.",
+                new SimpleCommand("s3.bucket.list", "list buckets", "Lists all buckets with their size, quota and owner.",
                         List.of(CommandRun.FORM), BucketCommands::list),
                 new SimpleCommand("s3.bucket.create", "create a bucket",
-                        "Creates a bucket. -withLock also turns on versions.\nExample: s3.bucket.create -name=pictures -owner=anna",
-                        List.of(NAME, Flag.text("owner", "", "the user that owns it"),
-                                Flag.toggle("withLock", false, "objects can be locked; cannot be turned off again")),
+                        "Creates a bucket. -withLock enables Object Lock and versioning.\nExample:" + " s3.bucket.create -name=pictures -owner=anna",
+                        List.of(NAME, Flag.text("owner", "", "user that owns the bucket"),
+                                Flag.toggle("withLock", false, "enable Object Lock; cannot be disabled later")),
                         BucketCommands::create),
-                new SimpleCommand("s3.bucket.delete", "delete a bucket with all its objects",
-                        "Deletes a bucket and everything in it, unless objects are locked.", List.of(NAME), BucketCommands::delete),
-                new SimpleCommand("s3.bucket.owner", "show or change the owner of a bucket",
-                        "Shows the owner; -owner sets one, and -delete removes it.\nExample: s3.bucket.owner -name=pictures -owner=anna",
-                        List.of(NAME, Flag.text("owner", "", "the new owner"), Flag.toggle("delete", false, "remove the owner")),
+                new SimpleCommand("s3.bucket.delete", "delete a bucket and all its objects",
+                        "Deletes a bucket and all its contents. Fails if any object is protected by Object" + " Lock.", List.of(NAME), BucketCommands::delete),
+                new SimpleCommand("s3.bucket.owner", "show or set a bucket's owner",
+                        "Shows the bucket owner. Use -owner to set it, or -delete to remove it.\nExample:" + " s3.bucket.owner -name=pictures -owner=anna",
+                        List.of(NAME, Flag.text("owner", "", "new owner"), Flag.toggle("delete", false, "remove the owner")),
                         BucketCommands::owner),
-                new SimpleCommand("s3.bucket.versioning", "show or change whether a bucket keeps versions",
-                        "Shows the setting, or changes it with -enable or -suspend.",
-                        List.of(NAME, Flag.toggle("enable", false, "keep versions"), Flag.toggle("suspend", false, "keep no new versions"),
-                                Flag.toggle("status", false, "only show the setting")),
+                new SimpleCommand("s3.bucket.versioning", "show or set bucket versioning",
+                        "Shows the versioning status. Use -enable or -suspend to change it.",
+                        List.of(NAME, Flag.toggle("enable", false, "enable versioning"), Flag.toggle("suspend", false, "suspend versioning"),
+                                Flag.toggle("status", false, "only show the current status")),
                         BucketCommands::versioning),
-                new SimpleCommand("s3.bucket.lock", "show or turn on locks of objects",
-                        "Shows whether objects of a bucket can be locked. -enable turns that on for ever, and versions with it.",
-                        List.of(NAME, Flag.toggle("enable", false, "let objects be locked")), BucketCommands::lock),
+                new SimpleCommand("s3.bucket.lock", "show or enable Object Lock",
+                        "Shows whether Object Lock is enabled on a bucket. -enable turns it on" + " permanently, and also enables versioning.",
+                        List.of(NAME, Flag.toggle("enable", false, "enable Object Lock")), BucketCommands::lock),
                 VersionsAudit.command());
     }
 
@@ -96,7 +96,7 @@ public final class BucketCommands {
         Buckets buckets = Buckets.of(run);
         String name = run.required("name");
         if (!name.matches("[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]") || name.contains("..") || name.matches("[0-9.]+")) {
-            throw new CommandException("a bucket has 3 to 63 lower-case letters, digits, dots and hyphens, got \"" + name + "\"");
+            throw new CommandException("bucket names must be 3 to 63 lowercase letters, digits, dots and hyphens, got \"" + name + "\"");
         }
         long now = run.session().clock().instant().getEpochSecond();
         Entry.Builder bucket = Entry.newBuilder().setName(name).setIsDirectory(true)
@@ -138,7 +138,7 @@ public final class BucketCommands {
                 locked.add(EntryWalk.join(directory, entry.getName()));
             }
         });
-        if (!locked.isEmpty()) throw new CommandException(locked.getFirst() + " is locked, so the bucket cannot be deleted");
+        if (!locked.isEmpty()) throw new CommandException("cannot delete the bucket: " + locked.getFirst() + " is protected by Object Lock");
     }
 
     private static void owner(CommandRun run) throws CommandException, ServerCallException, IOException {
@@ -156,9 +156,9 @@ public final class BucketCommands {
         Entry.Builder bucket = buckets.required(run).toBuilder();
         boolean enables = run.flags().isOn("enable");
         boolean suspends = run.flags().isOn("suspend");
-        if (enables && suspends) throw new CommandException("-enable and -suspend exclude each other");
+        if (enables && suspends) throw new CommandException("-enable and -suspend are mutually exclusive");
         if (suspends && bucket.containsExtended(Buckets.LOCK)) {
-            throw new CommandException("the objects of the bucket can be locked, so it must keep versions");
+            throw new CommandException("cannot suspend versioning on a bucket with Object Lock enabled");
         }
         if (enables || suspends) {
             bucket.putExtended(Buckets.VERSIONING, ByteString.copyFromUtf8(enables ? ENABLED : "Suspended"));

@@ -62,9 +62,9 @@ final class Buckets {
     /** The bucket that {@code -name} names. */
     Entry required(CommandRun run) throws CommandException, IOException {
         String name = run.required("name");
-        if (name.contains("/") || name.startsWith(".")) throw new CommandException("\"" + name + "\" is not the name of a bucket");
+        if (name.contains("/") || name.startsWith(".")) throw new CommandException("invalid bucket name \"" + name + "\"");
         return filer.find(path(name)).filter(Entry::getIsDirectory)
-                .orElseThrow(() -> new CommandException("there is no bucket " + name + "; s3.bucket.list shows those that are there"));
+                .orElseThrow(() -> new CommandException("bucket " + name + " not found; run s3.bucket.list to see the available buckets"));
     }
 
     void update(Entry bucket) throws IOException {

@@ -46,40 +46,40 @@ public final class EventCommands {
             "webhook", List.of("endpoint"), "kafka", List.of("hosts", "topic"), "nats", List.of("hosts", "subject"),
             "amqp", List.of("hosts"));
     private static final List<Flag> FLAGS = List.of(
-            Flag.text("endpoint", "", "webhook: the URL that gets events, as in https://example.com/hook"),
-            Flag.text("bearer_token", "", "webhook: sent with each event"),
-            Flag.text("timeout_seconds", "", "webhook: how long an answer may take; 10 if it is empty"),
-            Flag.text("hosts", "", "kafka, nats, amqp: brokers, as in kafka1:9092,kafka2:9092"),
-            Flag.text("topic", "", "kafka: the topic"),
-            Flag.text("subject", "", "nats: the subject, which a stream of JetStream must have"),
-            Flag.text("exchange", "", "amqp: the exchange; empty for the usual one"),
-            Flag.text("routing_key", "", "amqp: the routing key; without an exchange the name of the queue"),
-            Flag.text("virtual_host", "", "amqp: the virtual host; / if it is empty"),
-            Flag.text("username", "", "nats, amqp: the user"),
-            Flag.text("password", "", "nats, amqp: the password"),
-            Flag.text("token", "", "nats: the token, in place of a user"),
-            Flag.text("sasl_enabled", "", "kafka: true to log in"),
+            Flag.text("endpoint", "", "webhook: endpoint URL, e.g. https://example.com/hook"),
+            Flag.text("bearer_token", "", "webhook: bearer token sent with each event"),
+            Flag.text("timeout_seconds", "", "webhook: response timeout in seconds; defaults to 10"),
+            Flag.text("hosts", "", "kafka, nats, amqp: broker addresses, e.g. kafka1:9092,kafka2:9092"),
+            Flag.text("topic", "", "kafka: topic"),
+            Flag.text("subject", "", "nats: subject; must belong to a JetStream stream"),
+            Flag.text("exchange", "", "amqp: exchange; if empty, the default exchange is used"),
+            Flag.text("routing_key", "", "amqp: routing key, or the queue name if no exchange is set"),
+            Flag.text("virtual_host", "", "amqp: virtual host; defaults to /"),
+            Flag.text("username", "", "nats, amqp: username"),
+            Flag.text("password", "", "nats, amqp: password"),
+            Flag.text("token", "", "nats: token; alternative to a username"),
+            Flag.text("sasl_enabled", "", "kafka: set to true to enable SASL authentication"),
             Flag.text("sasl_mechanism", "", "kafka: PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512"),
-            Flag.text("sasl_username", "", "kafka: the user"),
-            Flag.text("sasl_password", "", "kafka: the password"),
-            Flag.text("tls_enabled", "", "kafka, nats, amqp: true to encrypt"),
-            Flag.text("tls_ca_cert", "", "kafka, nats, amqp: file with the certificate of the authority, on each gateway"),
-            Flag.text("tls_client_cert", "", "nats, amqp: file with the certificate of the gateway, if the broker asks for one"),
-            Flag.text("tls_client_key", "", "nats, amqp: file with its key"));
+            Flag.text("sasl_username", "", "kafka: SASL username"),
+            Flag.text("sasl_password", "", "kafka: SASL password"),
+            Flag.text("tls_enabled", "", "kafka, nats, amqp: set to true to enable TLS"),
+            Flag.text("tls_ca_cert", "", "kafka, nats, amqp: path to the CA certificate on each gateway"),
+            Flag.text("tls_client_cert", "", "nats, amqp: path to the gateway's client certificate, if the broker requires one"),
+            Flag.text("tls_client_key", "", "nats, amqp: path to the client certificate's private key"));
     private static final List<String> SECRETS = List.of("bearer_token", "sasl_password", "password", "token");
 
     private EventCommands() {}
 
     public static List<ShellCommand> all() {
         List<Flag> own = List.of(
-                Flag.text("name", "", "name of the target: letters, digits, - and _"),
+                Flag.text("name", "", "target name; letters, digits, - and _ only"),
                 Flag.text("kind", "webhook", "webhook, kafka, nats or amqp"),
-                Flag.text("url", "", "nats, amqp: broker, user and encryption in one, as in amqps://user:password@host/virtual-host"),
+                Flag.text("url", "", "nats, amqp: connection URL with broker, credentials and TLS, e.g." + " amqps://user:password@host/virtual-host"),
                 Flag.toggle("delete", false, "delete the target"), CommandRun.FORM);
-        return List.of(new SimpleCommand("s3.events", "define a target for the events of buckets, or list them",
+        return List.of(new SimpleCommand("s3.events", "configure or list bucket event notification targets",
                 """
-                Defines a program or a topic that can get the events of buckets, or replaces its definition. Without -name all are
-                listed, with how far they are behind. The name that is printed stands in the rules of buckets.
+                Creates or replaces a target (a webhook or message broker) for bucket event notifications. Without -name,
+                lists all targets and their delivery lag. Use the printed ARN in bucket notification configurations.
 
                     s3.events -name=hook -endpoint=https://example.com/hook""",
                 Stream.concat(own.stream(), FLAGS.stream()).toList(), EventCommands::run));
@@ -92,24 +92,24 @@ public final class EventCommands {
             list(run, filer);
             return;
         }
-        if (!name.matches("[A-Za-z0-9_-]{1,64}")) throw new CommandException("-name has letters, digits, - and _, got \"" + name + "\"");
+        if (!name.matches("[A-Za-z0-9_-]{1,64}")) throw new CommandException("-name may contain only letters, digits, - and _, got \"" + name + "\"");
         if (run.flags().isOn("delete")) delete(run, filer, name);
         else save(run, filer, name);
     }
 
     private static void save(CommandRun run, FilerClient filer, String name) throws CommandException, IOException {
         String kind = run.flags().text("kind");
-        if (!SETTINGS.containsKey(kind)) throw new CommandException("-kind is webhook, kafka, nats or amqp, got " + kind);
+        if (!SETTINGS.containsKey(kind)) throw new CommandException("-kind must be webhook, kafka, nats or amqp, got " + kind);
         String url = run.flags().text("url");
         Map<String, String> parts = url.isEmpty() ? Map.of() : BrokerUrl.settings(kind, url);
         JsonObject json = new JsonObject().put("kind", kind);
         for (Flag flag : FLAGS) {
             String value = run.flags().text(flag.name());
             if (!value.isEmpty() && !SETTINGS.getOrDefault(kind, List.of()).contains(flag.name())) {
-                throw new CommandException("-" + flag.name() + " has no effect on a target of -kind=" + kind);
+                throw new CommandException("-" + flag.name() + " does not apply to -kind=" + kind);
             }
             if (!value.isEmpty() && parts.containsKey(flag.name())) {
-                throw new CommandException("-url says what -" + flag.name() + " says; leave one out");
+                throw new CommandException("-" + flag.name() + " is already specified in -url; use only one of them");
             }
             json.putIfAny(flag.name(), parts.getOrDefault(flag.name(), value));
         }
@@ -135,13 +135,12 @@ public final class EventCommands {
     }
 
     private static void delete(CommandRun run, FilerClient filer, String name) throws CommandException, ServerCallException, IOException {
-        if (filer.find(path(name)).isEmpty()) throw new CommandException("there is no target " + name + "; s3.events lists them");
+        if (filer.find(path(name)).isEmpty()) throw new CommandException("target " + name + " not found; run s3.events to list the targets");
         List<String> using = Buckets.of(run).all().stream()
                 .filter(bucket -> Buckets.text(bucket, RULES).matches("(?s).*>arn:[^<]*:" + name + "(:[^<:]*)?<.*"))
                 .map(Entry::getName).toList();
         if (!using.isEmpty()) {
-            throw new CommandException("rules of " + String.join(", ", using) + " name " + name
-                    + "; change them first: aws s3api put-bucket-notification-configuration");
+            throw new CommandException("target " + name + " is still used by buckets " + String.join(", ", using) + "; update them first with aws s3api put-bucket-notification-configuration");
         }
         remove(filer, DIRECTORY, name + END);
         remove(filer, DELIVERIES, name);
@@ -170,7 +169,7 @@ public final class EventCommands {
                 shown.put("sentUntil", Instant.EPOCH.plusNanos(Long.parseLong(position)).toString());
                 shown.put("secondsBehind", Math.max(0, Duration.ofNanos(latest - Long.parseLong(position)).toSeconds()));
             }
-            shown.put("problem", delivery.map(found -> Buckets.text(found, "problem")).orElse("no gateway sends anything yet"));
+            shown.put("problem", delivery.map(found -> Buckets.text(found, "problem")).orElse("no gateway has started delivery yet"));
             if (run.wantsJson()) run.json(shown);
             else run.out().println(text(name, shown));
         }
@@ -180,7 +179,7 @@ public final class EventCommands {
         try {
             return new JsonMapper().readValue(file.getContent().toStringUtf8(), Map.class);
         } catch (JacksonException damaged) {
-            throw new CommandException(path(name) + " is no JSON: " + damaged.getMessage());
+            throw new CommandException(path(name) + " is not valid JSON: " + damaged.getMessage());
         }
     }
 

@@ -30,36 +30,33 @@ import java.util.stream.Stream;
 public final class LimitCommands {
     private static final String BREAKER = "/etc/s3/circuit_breaker.json";
     private static final int BREAKER_MODE = 0644;
-    private static final Flag NAME = Flag.text("name", "", "the bucket");
+    private static final Flag NAME = Flag.text("name", "", "bucket name");
     private static final List<String> ACTIONS = List.of("Read", "Write", "List", "Tagging", "Admin");
 
     private LimitCommands() {}
 
     public static List<ShellCommand> all() {
         return List.of(
-                new SimpleCommand("s3.bucket.quota", "show or change the quota of a bucket",
-                        "Sets the largest size of a bucket. Gateways of Kelp refuse what does not fit.\n"
-                                + "Example: s3.bucket.quota -name=pictures -op=set -sizeMB=1024",
+                new SimpleCommand("s3.bucket.quota", "show or set a bucket's quota",
+                        "Sets the maximum size of a bucket. Kelp gateways reject writes that would exceed" + " it.\nExample: s3.bucket.quota -name=pictures -op=set -sizeMB=1024",
                         List.of(NAME, Flag.text("op", "get", "get, set, remove, enable or disable"),
-                                Flag.integer("sizeMB", 0, "the size in MiB")),
+                                Flag.integer("sizeMB", 0, "quota in MiB")),
                         LimitCommands::quota),
-                new SimpleCommand("s3.bucket.quota.enforce", "make full buckets read-only for other gateways",
-                        "Gateways of SeaweedFS do not look at quotas themselves. For them this makes buckets above their quota\n"
-                                + "read-only, and the others writable again.",
-                        List.of(Flag.toggle("apply", false, "store the rules")), LimitCommands::enforce),
-                new SimpleCommand("s3.clean.uploads", "delete unfinished uploads",
-                        "Deletes uploads in parts that began some time ago and were never completed.",
-                        List.of(Flag.duration("timeAgo", "24h", "age of the uploads")), LimitCommands::cleanUploads),
-                new SimpleCommand("s3.circuitBreaker", "limit simultaneous requests",
-                        "Limits the requests, or the bytes of their bodies, that gateways handle at a time; others get 503 SlowDown.\n"
-                                + "Example: s3.circuitBreaker -global -type=Count -actions=Read,Write -values=500,200 -apply",
-                        List.of(Flag.toggle("global", false, "for all buckets together"),
-                                Flag.text("buckets", "", "for each of these buckets"),
-                                Flag.text("type", "Count", "Count of requests, or MB of their bodies"),
-                                        Flag.text("actions", "", "as in Read,Write"),
-                                Flag.text("values", "", "a limit for each action"), Flag.toggle("disable", false, "switch the limits off"),
-                                Flag.toggle("delete", false, "remove the limits; all without other flags"),
-                                Flag.toggle("apply", false, "store the change")),
+                new SimpleCommand("s3.bucket.quota.enforce", "enforce bucket quotas for SeaweedFS gateways",
+                        "SeaweedFS gateways do not check quotas themselves. This command marks buckets" + " that are over quota as\nread-only, and makes the others writable again.",
+                        List.of(Flag.toggle("apply", false, "save the changes")), LimitCommands::enforce),
+                new SimpleCommand("s3.clean.uploads", "delete incomplete multipart uploads",
+                        "Deletes multipart uploads that were started more than -timeAgo ago and never" + " completed.",
+                        List.of(Flag.duration("timeAgo", "24h", "minimum age of the uploads to delete")), LimitCommands::cleanUploads),
+                new SimpleCommand("s3.circuitBreaker", "limit concurrent requests",
+                        "Limits the number of concurrent requests, or their total body size, on the" + " gateways. Excess requests get 503 SlowDown.\nExample: s3.circuitBreaker -global" + " -type=Count -actions=Read,Write -values=500,200 -apply",
+                        List.of(Flag.toggle("global", false, "apply the limits across all buckets combined"),
+                                Flag.text("buckets", "", "apply the limits to each of these comma-separated buckets"),
+                                Flag.text("type", "Count", "limit type: Count (number of requests) or MB (total body size)"),
+                                        Flag.text("actions", "", "actions to limit, e.g. Read,Write"),
+                                Flag.text("values", "", "comma-separated limits, one per action"), Flag.toggle("disable", false, "disable the limits"),
+                                Flag.toggle("delete", false, "delete the limits; without other flags, delete all of them"),
+                                Flag.toggle("apply", false, "save the changes")),
                         LimitCommands::circuitBreaker));
     }
 
@@ -76,7 +73,7 @@ public final class LimitCommands {
             case "disable" -> -Math.abs(old);
             default -> throw new CommandException("-op must be get, set, remove, enable or disable, got " + operation);
         };
-        if (operation.equals("set") && quota <= 0) throw new CommandException("-sizeMB must be above 0; -op=remove removes the quota");
+        if (operation.equals("set") && quota <= 0) throw new CommandException("-sizeMB must be greater than 0; use -op=remove to remove the quota");
         if (quota != old) buckets.update(bucket.toBuilder().setQuota(quota).build());
         if (quota <= 0 && quota != old) release(buckets, bucket.getName());
         run.out().println("bucket quota: " + (Math.abs(quota) >> 20) + "MiB" + (quota < 0 ? " (disabled)" : ""));
@@ -117,7 +114,7 @@ public final class LimitCommands {
                 return next;
             });
         } else if (!changed.isEmpty()) {
-            run.err().println("nothing is stored; -apply does that");
+            run.err().println("dry run: no changes saved; use -apply to save them");
         }
     }
 
@@ -153,7 +150,7 @@ public final class LimitCommands {
     private static void circuitBreaker(CommandRun run) throws CommandException, ServerCallException, IOException {
         boolean isScoped = run.flags().isOn("global") || !run.flags().text("buckets").isEmpty();
         if (!isScoped && Stream.of("actions", "values", "type", "disable").anyMatch(run.flags()::isGiven)) {
-            throw new CommandException("say what the limits are for: -global, -buckets, or both");
+            throw new CommandException("specify the scope of the limits: -global, -buckets, or both");
         }
         boolean isChanging = isScoped || run.flags().isOn("delete");
         boolean applies = isChanging && run.flags().isOn("apply");
@@ -162,7 +159,7 @@ public final class LimitCommands {
         if (applies) file.change(now -> limits[0] = limits(run, now));
         else limits[0] = limits(run, file.read());
         run.out().println(new String(limits[0], StandardCharsets.UTF_8));
-        if (isChanging && !applies) run.err().println("nothing is stored; -apply does that");
+        if (isChanging && !applies) run.err().println("dry run: no changes saved; use -apply to save them");
     }
 
     /** The limits as the command wants them. @param now the JSON that is stored; empty for none */
@@ -181,7 +178,7 @@ public final class LimitCommands {
         // Without the global switch no limit holds.
         if (limits.getBucketsCount() > 0 && !limits.hasGlobal()) limits.getGlobalBuilder().setEnabled(true);
         if (!buckets.isEmpty() && !limits.getGlobal().getEnabled() && !deletes && !run.flags().isOn("disable")) {
-            throw new CommandException("all limits are switched off by -global -disable; -global -delete takes that back");
+            throw new CommandException("all limits were disabled with -global -disable; use -global -delete to undo that");
         }
         return JsonFormat.printer().print(limits).getBytes(StandardCharsets.UTF_8);
     }
@@ -195,14 +192,13 @@ public final class LimitCommands {
         boolean deletes = run.flags().isOn("delete");
         if (deletes && actions.isEmpty()) return S3CircuitBreakerOptions.getDefaultInstance();
         if (actions.isEmpty() || (!deletes && actions.size() != values.size())) {
-            throw new CommandException("give -actions, and as many -values");
+            throw new CommandException("specify -actions and the same number of -values");
         }
         S3CircuitBreakerOptions.Builder changed = old.toBuilder().setEnabled(!deletes || old.getEnabled());
         for (int i = 0; i < actions.size(); i++) {
-            if (!ACTIONS.contains(actions.get(i))) throw new CommandException("-actions are some of " + ACTIONS + ", got "
-                    + actions.get(i));
+            if (!ACTIONS.contains(actions.get(i))) throw new CommandException("-actions must be a subset of " + ACTIONS + ", got " + actions.get(i));
             String key = actions.get(i) + ":" + type;
-            if (deletes && !old.containsActions(key)) throw new CommandException("there is no limit " + key + " to delete");
+            if (deletes && !old.containsActions(key)) throw new CommandException("limit " + key + " not found");
             if (deletes) changed.removeActions(key);
             else changed.putActions(key, value(values.get(i), type));
         }
@@ -211,7 +207,7 @@ public final class LimitCommands {
 
     /** The limit in requests or bytes. */
     private static long value(String text, String type) throws CommandException {
-        if (!text.matches("[1-9][0-9]{0,11}")) throw new CommandException("-values are numbers above 0, got " + text);
+        if (!text.matches("[1-9][0-9]{0,11}")) throw new CommandException("-values must be positive integers, got " + text);
         return type.equals("MB") ? Long.parseLong(text) << 20 : Long.parseLong(text);
     }
 

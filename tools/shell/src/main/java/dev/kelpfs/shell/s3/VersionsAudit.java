@@ -60,15 +60,15 @@ final class VersionsAudit {
     }
 
     static ShellCommand command() {
-        return new SimpleCommand("s3.versions.audit", "find objects whose latest version is not known",
+        return new SimpleCommand("s3.versions.audit", "find objects with an invalid latest-version pointer",
                 """
-                Compares each directory of versions with what it says about the latest one. A gateway of SeaweedFS that was killed can leave
-                it wrong; then the newest version counts, and lists take longer. -heal takes back what is wrong (stranded) and deletes
-                directories without versions (empty). Where nothing is said (unnamed), the next write does it.
+                Checks the latest-version pointer of each versioned object. A crashed SeaweedFS gateway can leave it invalid;
+                the newest version is then used, and listings are slower. -heal clears dangling pointers (stranded) and deletes
+                directories with no versions (empty). A missing pointer (unnamed) is set by the next write.
                 Example: s3.versions.audit -prefix=pictures/2026 -heal""",
-                List.of(Flag.text("prefix", "", "a bucket, or a directory in it; empty for all buckets"),
-                        Flag.toggle("v", false, "list the clean ones, too"),
-                        Flag.toggle("heal", false, "mend what is wrong"), CommandRun.FORM),
+                List.of(Flag.text("prefix", "", "bucket, or a directory within it; defaults to all buckets"),
+                        Flag.toggle("v", false, "also list clean objects"),
+                        Flag.toggle("heal", false, "repair the problems found"), CommandRun.FORM),
                 VersionsAudit::run);
     }
 
@@ -78,9 +78,9 @@ final class VersionsAudit {
         String top = run.flags().text("prefix").replaceAll("^/+|/+$", "");
         String directory = top.isEmpty() ? audit.buckets.directory() : audit.buckets.path(top);
         if (audit.buckets.filer().find(directory).filter(Entry::getIsDirectory).isEmpty()) {
-            throw new CommandException("there is no directory " + directory);
+            throw new CommandException("directory " + directory + " not found");
         }
-        try (Progress progress = run.progress("reading", "names")) {
+        try (Progress progress = run.progress("scanning", "entries")) {
             new EntryWalk(audit.buckets.filer(), progress).below(directory, (parent, entry) -> {
                 if (audit.isOfVersions(parent, entry)) audit.check(parent, entry, showsAll);
             });

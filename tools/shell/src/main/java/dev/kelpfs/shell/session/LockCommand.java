@@ -14,14 +14,14 @@ public final class LockCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "take the admin lock, so that nobody else changes the cluster";
+        return "acquire the exclusive admin lock";
     }
 
     @Override
     public String description() {
         return """
-                Takes the cluster's lock for this shell, waiting for as long as another one has it. Commands that change the
-                cluster need it. It is kept until unlock or the end of the shell; if this shell dies, it is free after ten
+                Acquires the cluster's admin lock, waiting while another shell holds it. Commands that change the
+                cluster require it. It is held until unlock or until the shell exits; if the shell crashes, it expires after 10
                 seconds.""";
     }
 

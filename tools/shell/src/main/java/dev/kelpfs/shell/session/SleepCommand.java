@@ -16,12 +16,12 @@ public final class SleepCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "wait for some seconds";
+        return "wait for a number of seconds";
     }
 
     @Override
     public String description() {
-        return "Waits, as scripts do between two steps. Example: sleep 5";
+        return "Waits for the given number of seconds, e.g. between steps in a script. Example: sleep 5";
     }
 
     @Override
@@ -34,7 +34,7 @@ public final class SleepCommand implements ShellCommand {
             seconds = 0;
         }
         if (seconds < 1 || seconds > MAX_SECONDS) {
-            throw new CommandException("takes a number of seconds, 1 to " + MAX_SECONDS + ", got \"" + text + "\"");
+            throw new CommandException("expected a number of seconds between 1 and " + MAX_SECONDS + ", got \"" + text + "\"");
         }
         run.session().pause().of(Duration.ofSeconds(seconds));
     }

@@ -19,7 +19,7 @@ public final class UnlockCommand implements ShellCommand {
 
     @Override
     public String description() {
-        return "Releases the lock that the command lock has taken. Does nothing without a lock.";
+        return "Releases the admin lock. Does nothing if the lock is not held.";
     }
 
     @Override

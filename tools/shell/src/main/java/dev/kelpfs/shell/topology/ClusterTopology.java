@@ -28,7 +28,7 @@ public record ClusterTopology(long volumeSizeLimitMb, List<DiskUsage> usage, Lis
 
     /** The unprocessed response of the master. */
     public static VolumeListResponse response(MasterRpc masters) throws ServerCallException {
-        return masters.ask("list of volumes", MasterRpc.SHORT, stub -> stub.volumeList(VolumeListRequest.getDefaultInstance()));
+        return masters.ask("listing volumes", MasterRpc.SHORT, stub -> stub.volumeList(VolumeListRequest.getDefaultInstance()));
     }
 
     /** The part of a response that matches a filter. Pure. */

@@ -18,8 +18,7 @@ public final class ClusterParts {
         return cluster.servers().stream()
                 .filter(server -> server.id().equals(name) || isAt(server, name))
                 .findFirst()
-                .orElseThrow(() -> new CommandException("the cluster has no volume server " + name + "; it has "
-                        + cluster.servers().stream().map(StorageServer::id).collect(Collectors.joining(", "))));
+                .orElseThrow(() -> new CommandException("volume server " + name + " not found; known servers: " + cluster.servers().stream().map(StorageServer::id).collect(Collectors.joining(", "))));
     }
 
     private static boolean isAt(StorageServer server, String name) {
@@ -32,8 +31,7 @@ public final class ClusterParts {
 
     static ReplicatedVolume volume(ClusterView cluster, String id) throws CommandException {
         VolumeId wanted = new VolumeId((int) VolumeIdFlags.one(id));
-        return cluster.volume(wanted).orElseThrow(() -> new CommandException("there is no volume " + wanted + "; volume.list shows those"
-                + " that are there"));
+        return cluster.volume(wanted).orElseThrow(() -> new CommandException("volume " + wanted + " not found; run volume.list to see the available volumes"));
     }
 
     static VolumeReplica replica(ClusterView cluster, ReplicatedVolume volume, String node) throws CommandException {

@@ -33,7 +33,7 @@ final class FilerReferences {
     long collect() throws IOException {
         long start = filer.latestChangeNanos();
         if (start == 0) {
-            throw new IOException("this filer does not report up to which time its changes are visible, which volume.fsck needs");
+            throw new IOException("this filer does not report its latest change timestamp, which volume.fsck requires");
         }
         new EntryWalk(filer).below("/", (directory, entry) -> add(entry));
         ChangedEntries.visit(filer, start, (directory, entry) -> add(entry));

@@ -28,7 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class PlannedSteps {
     /** For commands that apply their only step unless this is false. */
-    static final Flag APPLY = Flag.toggle("apply", true, "-apply=false only shows what would be done");
+    static final Flag APPLY = Flag.toggle("apply", true, "use -apply=false for a dry run");
 
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
     /**
@@ -100,7 +100,7 @@ public final class PlannedSteps {
             TopologyInfo answer = ClusterTopology.response(run.session().masters()).getTopologyInfo();
             return ClusterView.of(answer, EcCluster.of(answer, new ReportedRatios(run.session().channels())).readable());
         } catch (IllegalArgumentException unreadable) {
-            throw new CommandException("the master names a server by an invalid address: " + unreadable.getMessage());
+            throw new CommandException("the master reported an invalid server address: " + unreadable.getMessage());
         }
     }
 
@@ -112,7 +112,7 @@ public final class PlannedSteps {
         }
         plan.forEach(step -> run.out().println(step.describe()));
         long possible = plan.stream().filter(step -> !(step instanceof VolumeStep.Stuck)).count();
-        run.out().println(plan.isEmpty() ? "nothing to do" : possible + " of " + plan.size() + " steps are possible now; -apply does them");
+        run.out().println(plan.isEmpty() ? "nothing to do" : "dry run: " + possible + " of " + plan.size() + " steps can run now; use -apply to execute them");
     }
 
     /**

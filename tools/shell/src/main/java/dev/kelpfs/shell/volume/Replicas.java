@@ -28,7 +28,7 @@ final class Replicas {
         List<Replica> all = where(topology, row -> row.id() == volume);
         if (all.contains(replica)) return replica;
         throw new CommandException("volume " + volume + " is not on " + node + (all.isEmpty()
-                ? ", nor on any other server"
+                ? " or any other server"
                 : "; it is on " + all.stream().map(each -> each.server().toString()).collect(Collectors.joining(", "))));
     }
 
@@ -38,8 +38,7 @@ final class Replicas {
                 .filter(each -> each.isNamed(node))
                 .findFirst()
                 .flatMap(NodeView::server)
-                .orElseThrow(() -> new CommandException("the cluster has no volume server " + node + "; it has "
-                        + topology.nodes().map(NodeView::id).collect(Collectors.joining(", "))));
+                .orElseThrow(() -> new CommandException("volume server " + node + " not found; known servers: " + topology.nodes().map(NodeView::id).collect(Collectors.joining(", "))));
     }
 
     /** All copies of the volumes of a collection. */
@@ -59,8 +58,8 @@ final class Replicas {
         }
         if (nodes.isEmpty()) topology.nodes().flatMap(node -> node.server().stream()).forEach(servers::add);
         if (servers.isEmpty()) {
-            throw new CommandException(nodes.isEmpty() ? "the cluster has no volume server"
-                    : "-node names no server, got \"" + nodes + "\"");
+            throw new CommandException(nodes.isEmpty() ? "the cluster has no volume servers"
+                    : "-node contains no server, got \"" + nodes + "\"");
         }
         Map<ServerAddress, List<Long>> volumes = new LinkedHashMap<>();
         Set<Long> missing = new TreeSet<>(ids);
@@ -71,8 +70,7 @@ final class Replicas {
             if (ids.isEmpty() || !there.isEmpty()) volumes.put(server, there);
         }
         if (!missing.isEmpty()) {
-            throw new CommandException("there is no volume " + missing.stream().map(String::valueOf).collect(Collectors.joining(", "))
-                    + (nodes.isEmpty() ? "" : " on " + nodes) + "; volume.list shows those that are there");
+            throw new CommandException("volume " + missing.stream().map(String::valueOf).collect(Collectors.joining(", ")) + " not found" + (nodes.isEmpty() ? "" : " on " + nodes) + "; run volume.list to see the available volumes");
         }
         return volumes;
     }

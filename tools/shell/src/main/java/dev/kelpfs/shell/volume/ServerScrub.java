@@ -32,7 +32,7 @@ record ServerScrub(String server, long volumes, long files, List<Long> broken, L
 
     void print(PrintStream out, boolean withDetails) {
         out.println(server + ": " + (error.isEmpty() ? volumes + " volumes with " + files + " files, " + broken.size() + " broken"
-                : "not looked through"));
+                : "not scrubbed"));
         if (withDetails) details.forEach(detail -> out.println("  " + detail));
     }
 

@@ -23,8 +23,7 @@ final class SharedIds {
         List<String> warnings = new ArrayList<>();
         collections.forEach((id, names) -> {
             if (names.size() > 1) {
-                warnings.add("warning: volume id " + id + " is in use in " + names.size() + " collections: "
-                        + String.join(", ", names.stream().map(name -> "\"" + name + "\"").toList()));
+                warnings.add("warning: volume id " + id + " is used by " + names.size() + " collections: " + String.join(", ", names.stream().map(name -> "\"" + name + "\"").toList()));
             }
         });
         return warnings;

@@ -16,10 +16,10 @@ import java.util.List;
 /** The commands that bring one volume from a server to another: {@code volume.copy} and {@code volume.move}. */
 public final class TransferCommands {
     private static final List<Flag> FLAGS = List.of(
-            Flag.text("source", "", "the volume server that has it, host:port"),
+            Flag.text("source", "", "source volume server, host:port"),
             Flag.text("target", "", "target volume server, host:port"),
-            Flag.text("volumeId", "", "the volume"),
-            Flag.integer("ioBytePerSecond", 0, "maximum bytes per second; 0 for the limit of the target"),
+            Flag.text("volumeId", "", "volume id"),
+            Flag.integer("ioBytePerSecond", 0, "rate limit in bytes per second; 0 uses the target's limit"),
             PlannedSteps.APPLY, CommandRun.FORM);
 
     private TransferCommands() {}
@@ -34,16 +34,16 @@ public final class TransferCommands {
         return List.of(
                 new SimpleCommand("volume.copy", "copy a volume from one server to another",
                         """
-                        Makes one more copy and shows that it is equal. With more copies than the replication of the volume says, the
-                        leading master removes one again after a while.
+                        Creates an additional replica and verifies that it matches. If this leaves the volume over-replicated, the
+                        leader eventually removes one replica.
                         Example: volume.copy -source=10.0.0.7:8080 -target=10.0.0.8:8080 -volumeId=3""", FLAGS,
-                        run -> run(run, (volume, source, target) -> new VolumeStep.Add(volume, source, target, "gets another copy"))),
+                        run -> run(run, (volume, source, target) -> new VolumeStep.Add(volume, source, target, "needs an additional replica (manual copy)"))),
                 new SimpleCommand("volume.move", "move a volume from one server to another",
                         """
-                        Copies the volume, compares both copies, and deletes the first. It takes no writes meanwhile; reading goes on. If it
-                        fails, the volume is as it was.
+                        Copies the volume, verifies the copy, and deletes the source. The volume is read-only during the move.
+                        If the move fails, the volume is left unchanged.
                         Example: volume.move -source=10.0.0.7:8080 -target=10.0.0.8:8080 -volumeId=3""", FLAGS,
-                        run -> run(run, (volume, source, target) -> new VolumeStep.Move(volume, source, target, "is wanted elsewhere"))));
+                        run -> run(run, (volume, source, target) -> new VolumeStep.Move(volume, source, target, "was selected for a manual move"))));
     }
 
     private static void run(CommandRun run, Transfer transfer) throws CommandException, ServerCallException, InterruptedException {
@@ -52,7 +52,7 @@ public final class TransferCommands {
         ReplicatedVolume volume = ClusterParts.volume(cluster, run.required("volumeId"));
         VolumeReplica source = ClusterParts.replica(cluster, volume, run.required("source"));
         StorageServer target = ClusterParts.server(cluster, run.required("target"));
-        if (volume.isOn(target)) throw new CommandException("volume " + volume.id() + " is on " + target + " already");
+        if (volume.isOn(target)) throw new CommandException("volume " + volume.id() + " is already on " + target);
         VolumeStep step = transfer.step(volume, source, target);
         PlannedSteps steps = new PlannedSteps(run, Math.max(0, run.flags().integer("ioBytePerSecond")), run.wantsJson());
         if (apply) steps.runStep(step);

@@ -33,7 +33,6 @@ final class UnknownLocations {
     }
 
     private static String warning(String what, String wanted, Stream<String> known) {
-        return "warning: the cluster has no " + what + " " + wanted + "; it has "
-                + String.join(", ", known.distinct().sorted().toList());
+        return "warning: " + what + " " + wanted + " not found; available: " + String.join(", ", known.distinct().sorted().toList());
     }
 }

@@ -18,11 +18,11 @@ public final class VolumeBalanceCommand implements ShellCommand {
     private static final int MAX_CONCURRENT = 1_000;
 
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("collection", "ALL_COLLECTIONS", "only volumes of this collection; _default is the one without a name"),
-            Flag.toggle("apply", false, "execute the plan"),
-            Flag.toggle("force", false, "the older name of -apply"),
+            Flag.text("collection", "ALL_COLLECTIONS", "balance only this collection; use _default for the unnamed collection"),
+            Flag.toggle("apply", false, "execute the plan; without this flag, do a dry run"),
+            Flag.toggle("force", false, "legacy alias for -apply"),
             Flag.integer("maxParallelization", 1, "number of parallel moves"),
-            Flag.integer("ioBytePerSecond", 0, "maximum bytes per second of each move; 0 for the limit of the target"),
+            Flag.integer("ioBytePerSecond", 0, "rate limit per move in bytes per second; 0 uses the target's limit"),
             CommandRun.FORM));
 
     @Override
@@ -32,14 +32,14 @@ public final class VolumeBalanceCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "spread volumes evenly over the servers";
+        return "balance volumes across volume servers";
     }
 
     @Override
     public String description() {
         return """
-                Shows which volumes would move so that all servers are about equally full, by the part of their slots in use. With
-                -apply they are moved, one after another unless -maxParallelization says more.
+                Plans volume moves that even out slot usage across all servers. With -apply, executes the moves,
+                one at a time unless -maxParallelization is raised.
                 Examples: volume.balance; volume.balance -collection=pics -apply""";
     }
 

@@ -19,9 +19,9 @@ import java.util.Optional;
 /** {@code volume.check.disk}. */
 public final class VolumeCheckDiskCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("volumeId", "", "only this volume"),
+            Flag.text("volumeId", "", "check only this volume"),
             Flag.toggle("apply", false, "repair the differences"),
-            Flag.toggle("force", false, "the older name of -apply"),
+            Flag.toggle("force", false, "legacy alias for -apply"),
             CommandRun.FORM));
 
     @Override
@@ -31,15 +31,15 @@ public final class VolumeCheckDiskCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "compare the replicas of volumes, and repair differences";
+        return "compare volume replicas and repair differences";
     }
 
     @Override
     public String description() {
         return """
-                Compares the copies of each volume by their digests, and those that differ file by file. With -apply a copy gets the files
-                that it never had and the deletions that it missed; of a file that was changed, the later one counts. A file that one copy
-                may have deleted before its last vacuum is kept where it is, and counted. Fails if copies still differ.
+                Compares the replicas of each volume by digest, then file by file if they differ. With -apply, copies missed
+                writes and deletions to each replica; if a file differs, the latest version wins. A file that a replica may
+                have deleted before its last vacuum is left in place and counted. Fails if replicas still differ.
                 Examples: volume.check.disk; volume.check.disk -volumeId=3 -apply""";
     }
 
@@ -73,9 +73,9 @@ public final class VolumeCheckDiskCommand implements ShellCommand {
             }
         }
         if (json) run.json(rows);
-        else if (rows.isEmpty()) run.out().println("no volume has several copies");
+        else if (rows.isEmpty()) run.out().println("no volume has multiple replicas");
         long different = rows.stream().filter(row -> !row.equal).count();
-        if (different > 0) throw new CommandException("the copies of " + different + " of " + rows.size() + " volumes differ");
+        if (different > 0) throw new CommandException(different + " of " + rows.size() + " volumes have replicas that differ");
     }
 
     /** @return empty if the volume was deleted meanwhile */
@@ -83,7 +83,7 @@ public final class VolumeCheckDiskCommand implements ShellCommand {
             throws CommandException, ServerCallException, InterruptedException {
         if (!volume.contradiction().isEmpty()) {
             return Optional.of(new Row(volume.id().value(), false,
-                    "volume " + volume.id() + ": its copies contradict each other: " + volume.contradiction()));
+                    "volume " + volume.id() + " has conflicting replicas: " + volume.contradiction()));
         }
         try {
             return PresentVolume.with(run, volume, current -> reconciler.reconcile(

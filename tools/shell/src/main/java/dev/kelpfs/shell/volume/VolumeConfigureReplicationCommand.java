@@ -19,9 +19,9 @@ import java.util.List;
 /** {@code volume.configure.replication}. */
 public final class VolumeConfigureReplicationCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("volumeId", "", "the volume; or give -collectionPattern"),
-            Flag.text("collectionPattern", "", "all volumes of collections that match, with * and ?; _default is the one without a name"),
-            Flag.text("replication", "", "the new replication, as in 001")));
+            Flag.text("volumeId", "", "volume id; alternative to -collectionPattern"),
+            Flag.text("collectionPattern", "", "select volumes by collection pattern; supports * and ?;" + " use _default for the unnamed collection"),
+            Flag.text("replication", "", "new replication, e.g. 001")));
 
     @Override
     public String name() {
@@ -30,14 +30,14 @@ public final class VolumeConfigureReplicationCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "change the replication of volumes";
+        return "change the replication setting of volumes";
     }
 
     @Override
     public String description() {
         return """
-                Gives all copies of a volume, or of a collection's volumes, another replication. It makes no copies by itself:
-                volume.fix.replication does that at once, the leading master after a while.
+                Changes the replication setting on all replicas of a volume or collection. Does not create replicas:
+                run volume.fix.replication to do that now, or wait for the leader to do it automatically.
                 Example: volume.configure.replication -volumeId=3 -replication=010""";
     }
 
@@ -57,7 +57,7 @@ public final class VolumeConfigureReplicationCommand implements ShellCommand {
         String changed = replication(run);
         String id = run.flags().text("volumeId");
         String pattern = run.flags().text("collectionPattern");
-        if (id.isEmpty() == pattern.isEmpty()) throw new CommandException("give -volumeId or -collectionPattern");
+        if (id.isEmpty() == pattern.isEmpty()) throw new CommandException("specify exactly one of -volumeId and -collectionPattern");
         ClusterView cluster = PlannedSteps.cluster(run);
         List<ReplicatedVolume> volumes = id.isEmpty()
                 ? cluster.volumes().stream().filter(each -> VolumeFilter.matchesCollection(pattern, each.collection().text())).toList()
@@ -68,9 +68,9 @@ public final class VolumeConfigureReplicationCommand implements ShellCommand {
                 if (!run.holdsLock()) throw new CommandException(run.lockLost());
                 VolumeConfigureRequest request =
                         VolumeConfigureRequest.newBuilder().setVolumeId(volume.id().bits()).setReplication(changed).build();
-                String error = run.session().volumeServers().ask("replication of volume " + volume.id(), server.address(),
+                String error = run.session().volumeServers().ask("changing the replication of volume " + volume.id(), server.address(),
                         MasterRpc.LONG, stub -> stub.volumeConfigure(request)).getError();
-                if (error.isEmpty()) run.out().println("volume " + volume.id() + " on " + server + " has replication " + changed + " now");
+                if (error.isEmpty()) run.out().println("set replication of volume " + volume.id() + " on " + server + " to " + changed);
                 else failures.add(server + ": " + error);
             }
         }

@@ -25,10 +25,10 @@ public final class VolumeDeleteCommand implements ShellCommand {
     private static final Duration WITHOUT_LIMIT = Duration.ofHours(1);
 
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("node", "", "the volume server, host:port"),
-            Flag.text("volumeId", "", "the volume on it"),
-            Flag.duration("timeout", "0s", "time limit; 0 for none"),
-            Flag.toggle("keepFiles", true, "give the other copies first what only this one has; false for a copy that is wrong"),
+            Flag.text("node", "", "volume server, host:port"),
+            Flag.text("volumeId", "", "volume id"),
+            Flag.duration("timeout", "0s", "timeout; 0 means none"),
+            Flag.toggle("keepFiles", true, "first copy any files that only this replica has to the other replicas;" + " set to false for a bad replica"),
             PlannedSteps.APPLY));
 
     @Override
@@ -44,8 +44,8 @@ public final class VolumeDeleteCommand implements ShellCommand {
     @Override
     public String description() {
         return """
-                Deletes a volume on one server. Other copies stay, and get first what they lack. If it is the only copy, all files in it
-                are gone.
+                Deletes a volume from one server. Other replicas are kept, and first receive any files they are missing.
+                If this is the only replica, all its files are lost.
                 Example: volume.delete -node=10.0.0.7:8080 -volumeId=3""";
     }
 
@@ -68,8 +68,7 @@ public final class VolumeDeleteCommand implements ShellCommand {
         String others = Replicas.where(topology, row -> row.id() == volume).stream().map(Replica::server)
                 .filter(server -> !server.equals(replica.server())).map(String::valueOf).collect(Collectors.joining(", "));
         if (!apply) {
-            run.out().println("volume " + volume + " would be deleted from " + replica.server()
-                    + (others.isEmpty() ? ", which has the only copy" : "; it stays on " + others));
+            run.out().println("dry run: would delete volume " + volume + " from " + replica.server() + (others.isEmpty() ? ", which holds the only replica" : "; replicas remain on " + others));
             return;
         }
         if (!others.isEmpty() && run.flags().isOn("keepFiles")) {
@@ -79,12 +78,11 @@ public final class VolumeDeleteCommand implements ShellCommand {
         Duration longest = limit.isZero() ? WITHOUT_LIMIT : limit;
         VolumeDeleteRequest request = VolumeDeleteRequest.newBuilder().setVolumeId((int) volume).build();
         VolumeServerRpc servers = run.session().volumeServers();
-        servers.ask("delete of volume " + volume, replica.server(), longest, stub -> stub.volumeDelete(request));
+        servers.ask("deleting volume " + volume, replica.server(), longest, stub -> stub.volumeDelete(request));
         if (isThere(servers, replica)) {
-            throw new CommandException("volume " + volume + " is still on " + replica.server() + " after its deletion");
+            throw new CommandException("volume " + volume + " is still present on " + replica.server() + " after being deleted");
         }
-        run.out().println("volume " + volume + " is deleted from " + replica.server()
-                + (others.isEmpty() ? ", which had the only copy" : ""));
+        run.out().println("deleted volume " + volume + " from " + replica.server() + (others.isEmpty() ? ", which held the only replica" : ""));
     }
 
     /** A volume with more copies than its replication says, as after volume.copy, may have got writes at one of them only. */
@@ -95,16 +93,16 @@ public final class VolumeDeleteCommand implements ShellCommand {
         List<VolumeReplica> kept = volume.replicas().stream().filter(copy -> !copy.equals(surplus)).toList();
         try {
             if (!volume.contradiction().isEmpty()) throw new CommandException("volume " + volume.id() + ": " + volume.contradiction());
-            new PlannedSteps(run, 0, false).runStep(new VolumeStep.Trim(volume, surplus, kept, "is not wanted there"));
+            new PlannedSteps(run, 0, false).runStep(new VolumeStep.Trim(volume, surplus, kept, "has a replica selected for deletion"));
         } catch (CommandException kind) {
-            throw new CommandException(kind.getMessage() + "; if this copy is wrong, -keepFiles=false deletes it as it is");
+            throw new CommandException(kind.getMessage() + "; if this replica is bad, use -keepFiles=false to delete it anyway");
         }
     }
 
     private static boolean isThere(VolumeServerRpc servers, Replica replica) throws ServerCallException {
         VolumeStatusRequest request = VolumeStatusRequest.newBuilder().setVolumeId((int) replica.volume()).build();
         try {
-            servers.ask("status of volume " + replica.volume(), replica.server(), Duration.ofSeconds(10),
+            servers.ask("status request for volume " + replica.volume(), replica.server(), Duration.ofSeconds(10),
                     stub -> stub.volumeStatus(request));
             return true;
         } catch (ServerCallException refused) {

@@ -22,10 +22,10 @@ public final class VolumeDeleteEmptyCommand implements ShellCommand {
     private static final long SUPERBLOCK_BYTES = 8;
 
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("collectionPattern", "", "only collections that match, with * and ?; _default is the one without a name"),
-            Flag.duration("quietFor", "24h", "only volumes without writes for this time"),
-            Flag.toggle("apply", false, "delete the volumes; otherwise they are only listed"),
-            Flag.toggle("force", false, "the older name of -apply")));
+            Flag.text("collectionPattern", "", "collection name pattern; supports * and ?; use _default for the unnamed collection"),
+            Flag.duration("quietFor", "24h", "select only volumes with no writes for this long"),
+            Flag.toggle("apply", false, "delete the volumes; without this flag, do a dry run"),
+            Flag.toggle("force", false, "legacy alias for -apply")));
 
     @Override
     public String name() {
@@ -40,8 +40,8 @@ public final class VolumeDeleteEmptyCommand implements ShellCommand {
     @Override
     public String description() {
         return """
-                Names the volumes that are empty on all their servers; with -apply they are deleted there. Each server looks once more
-                whether its copy is empty.
+                Lists the volumes whose replicas are all empty; with -apply, deletes them. Each server verifies again
+                that its replica is empty before deleting it.
                 Example: volume.deleteEmpty -quietFor=1h -apply""";
     }
 
@@ -68,7 +68,7 @@ public final class VolumeDeleteEmptyCommand implements ShellCommand {
             if (apply) delete(run, volume, failures);
         }
         if (!failures.isEmpty()) throw new CommandException(String.join("; ", failures));
-        if (!apply) run.out().println("nothing is deleted without -apply");
+        if (!apply) run.out().println("dry run: nothing deleted; use -apply to delete the volumes");
     }
 
     private static boolean isEmpty(VolumeReplica copy, long latest) {
@@ -80,9 +80,9 @@ public final class VolumeDeleteEmptyCommand implements ShellCommand {
         for (VolumeReplica copy : volume.replicas()) {
             if (!run.holdsLock()) throw new CommandException(run.lockLost());
             try {
-                run.session().volumeServers().ask("delete of volume " + volume.id(), copy.server().address(), MasterRpc.LONG,
+                run.session().volumeServers().ask("deleting volume " + volume.id(), copy.server().address(), MasterRpc.LONG,
                         stub -> stub.volumeDelete(request));
-                run.out().println("volume " + volume.id() + " is deleted from " + copy.server());
+                run.out().println("deleted volume " + volume.id() + " from " + copy.server());
             } catch (ServerCallException refused) {
                 failures.add(String.valueOf(refused.getMessage()));
             }

@@ -20,15 +20,15 @@ public final class VolumeFixReplicationCommand implements ShellCommand {
     private static final int MAX_CONCURRENT = 1_000;
 
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("collectionPattern", "", "only collections that match, with * and ?; _default is the one without a name"),
-            Flag.toggle("apply", false, "execute the plan"),
-            Flag.toggle("force", false, "the older name of -apply"),
-            Flag.toggle("doDelete", true, "also remove surplus replicas"),
-            Flag.toggle("doCheck", true, "accepted for compatibility: copies are always compared before one is removed"),
+            Flag.text("collectionPattern", "", "collection name pattern; supports * and ?; use _default for the unnamed collection"),
+            Flag.toggle("apply", false, "execute the plan; without this flag, do a dry run"),
+            Flag.toggle("force", false, "legacy alias for -apply"),
+            Flag.toggle("doDelete", true, "also remove excess replicas"),
+            Flag.toggle("doCheck", true, "accepted for compatibility; replicas are always compared before one is removed"),
             Flag.integer("maxParallelization", 10, "number of volumes to process in parallel"),
-            Flag.integer("maxParallelizationPerServer", 1, "number of volumes copied to one server at the same time"),
-            Flag.integer("retry", 5, "number of retries of a failed step"),
-            Flag.integer("volumesPerStep", 0, "maximum number of volumes in one round; 0 for no limit"),
+            Flag.integer("maxParallelizationPerServer", 1, "maximum concurrent copies to one server"),
+            Flag.integer("retry", 5, "number of times to retry a failed step"),
+            Flag.integer("volumesPerStep", 0, "maximum number of volumes per round; 0 means unlimited"),
             Flag.toggle("verbose", false, "accepted for compatibility"),
             CommandRun.FORM));
 
@@ -39,16 +39,16 @@ public final class VolumeFixReplicationCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "create missing replicas of volumes, and remove surplus ones";
+        return "fix under-replicated and over-replicated volumes";
     }
 
     @Override
     public String description() {
         return """
-                Shows which volumes have fewer or more copies than their replication says, or have them in the wrong racks, and what
-                would mend that. With -apply it is done, round after round, until nothing is left to do: new copies are compared with
-                their source, and a copy is removed only when the others have all its files. Fails if something is left that it
-                cannot mend. The leading master does the same by itself some time after a server is gone.
+                Finds volumes that are under-replicated, over-replicated or misplaced, and prints a repair plan. With -apply,
+                repairs them in rounds until nothing is left to do. New replicas are verified against their source, and a
+                replica is removed only once the others have all its files. Fails if any volume cannot be repaired.
+                The leader runs the same repairs automatically once a server has been down for a grace period.
                 Examples: volume.fix.replication; volume.fix.replication -apply""";
     }
 
@@ -87,7 +87,7 @@ public final class VolumeFixReplicationCommand implements ShellCommand {
     private static int number(CommandRun run, String flag) throws CommandException {
         long number = run.flags().integer(flag);
         if (number < 1 || number > MAX_CONCURRENT) {
-            throw new CommandException("-" + flag + " must be 1 to " + MAX_CONCURRENT + ", got " + number);
+            throw new CommandException("-" + flag + " must be between 1 and " + MAX_CONCURRENT + ", got " + number);
         }
         return (int) number;
     }

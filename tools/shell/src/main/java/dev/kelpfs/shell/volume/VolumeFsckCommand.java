@@ -31,17 +31,17 @@ import java.util.Locale;
 /** {@code volume.fsck}. */
 public final class VolumeFsckCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("volumeId", "", "only these volumes, comma separated"),
-            Flag.text("collection", "", "only volumes of this collection; _default is the one without a name"),
-            Flag.toggle("findMissingChunksInFiler", false, "instead find files whose data is missing"),
-            Flag.toggle("reallyDeleteFromVolume", false, "delete the orphans"),
-            Flag.toggle("forcePurging", false, "also data that only some replicas of a volume have"),
-            Flag.duration("cutoffTimeAgo", "5h", "ignore newer data, as its file may not be complete yet"),
-            Flag.toggle("reallyDeleteFilerEntries", false, "with -findMissingChunksInFiler: delete files whose data is gone for good"),
-            Flag.toggle("skipEcVolumes", false, "accepted; orphans in erasure-coded volumes are never searched for"),
-            Flag.text("tempPath", "", "accepted; nothing is written to the disk"),
-            Flag.duration("modifyTimeAgo", "0", "only data of this age").refused("limit for the age of orphans"),
-            Flag.toggle("verifyNeedles", false, "also read the data of files").refused("check of contents here, but in volume.scrub"),
+            Flag.text("volumeId", "", "comma-separated ids of the volumes to check"),
+            Flag.text("collection", "", "check only this collection; use _default for the unnamed collection"),
+            Flag.toggle("findMissingChunksInFiler", false, "find files with missing data instead of orphans"),
+            Flag.toggle("reallyDeleteFromVolume", false, "delete orphaned data"),
+            Flag.toggle("forcePurging", false, "also delete orphans that exist on only some replicas"),
+            Flag.duration("cutoffTimeAgo", "5h", "ignore data newer than this, since its upload may still be in progress"),
+            Flag.toggle("reallyDeleteFilerEntries", false, "with -findMissingChunksInFiler: delete files whose data is permanently lost"),
+            Flag.toggle("skipEcVolumes", false, "accepted for compatibility; erasure-coded volumes are never scanned for orphans"),
+            Flag.text("tempPath", "", "accepted for compatibility; no temporary files are written"),
+            Flag.duration("modifyTimeAgo", "0", "check only data modified within this duration").refused("age filter for orphans"),
+            Flag.toggle("verifyNeedles", false, "also read file data").refused("content verification in this command (use volume.scrub)"),
             Flag.toggle("v", false, "list each orphan"),
             CommandRun.FORM));
 
@@ -52,17 +52,17 @@ public final class VolumeFsckCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "find orphaned data, and files whose data is missing";
+        return "find orphaned data and files with missing data";
     }
 
     @Override
     public String description() {
         return """
-                Reads all entries of all filers, which must run, and compares them with the volumes. What was stored by file id alone has
-                no entry, and counts as an orphan. Needs about 19 bytes of memory for each
-                chunk of the volumes that are checked.
-                A file is lost if no server has some part of its data any more. While a server that should have it does not answer, the
-                file is kept.
+                Compares the metadata of all filers, which must be running, with the contents of the volumes. Data uploaded
+                directly by file id has no filer entry and counts as orphaned. Uses about 19 bytes of memory per
+                chunk in the checked volumes.
+                A file is considered lost if part of its data exists on no server. If a server that should hold it is
+                unreachable, the file is kept.
                 Examples: volume.fsck; volume.fsck -findMissingChunksInFiler; lock; volume.fsck -volumeId=3 -reallyDeleteFromVolume""";
     }
 
@@ -79,7 +79,7 @@ public final class VolumeFsckCommand implements ShellCommand {
             return;
         }
         if (run.flags().isOn("reallyDeleteFilerEntries")) {
-            throw new CommandException("-reallyDeleteFilerEntries needs -findMissingChunksInFiler, which finds the damaged files");
+            throw new CommandException("-reallyDeleteFilerEntries requires -findMissingChunksInFiler");
         }
         if (run.flags().isOn("reallyDeleteFromVolume")) run.requireLock();
         checkAllNamesAreServed(run, run.session().masters().filers());
@@ -87,7 +87,7 @@ public final class VolumeFsckCommand implements ShellCommand {
         List<VolumeId> ids = volumes.stream().map(ReplicatedVolume::id).toList();
         try (ReferencedFiles references = new ReferencedFiles(ids, run.session().random())) {
             long files;
-            try (Progress progress = run.progress("reading names", "chunks").of(ClusterTopology.ask(run.session().masters()).files(), 0)) {
+            try (Progress progress = run.progress("scanning metadata", "chunks").of(ClusterTopology.ask(run.session().masters()).files(), 0)) {
                 files = new FilerReferences(run.session().filer().client(), references, progress).collect();
             }
             if (!run.wantsJson()) run.out().println("the filer has " + files + " files");
@@ -96,9 +96,9 @@ public final class VolumeFsckCommand implements ShellCommand {
             if (run.flags().isOn("reallyDeleteFromVolume")) checkAllNamesAreServed(run, known);
             for (ServerAddress other : run.session().filer().others(known)) {
                 try (FilerClient filer = run.session().filer().connect(other);
-                        Progress progress = run.progress("reading names of " + other, "chunks")) {
+                        Progress progress = run.progress("scanning metadata on " + other, "chunks")) {
                     long more = new FilerReferences(filer, references, progress).collect();
-                    if (!run.wantsJson()) run.out().println("filer " + other + " with names of its own has " + more + " files");
+                    if (!run.wantsJson()) run.out().println("filer " + other + " (separate metadata store) has " + more + " files");
                 }
             }
             try (Progress progress = run.progress("comparing", "volumes").of(volumes.size(), 0)) {
@@ -111,9 +111,7 @@ public final class VolumeFsckCommand implements ShellCommand {
     private static void checkAllNamesAreServed(CommandRun run, List<KnownNames> known) throws CommandException {
         List<AwayFiler> away = AwayFiler.of(known);
         if (away.isEmpty()) return;
-        String reason = String.join("; ", away.stream().map(AwayFiler::toString).toList())
-                + ": data of its files would count as orphans. Start it again, or, if it is gone for good, cluster.forget -filer="
-                + away.getFirst().filer();
+        String reason = String.join("; ", away.stream().map(AwayFiler::toString).toList()) + ": its files' data would be treated as orphaned. Restart it, or if it is permanently gone, run" + " cluster.forget -filer=" + away.getFirst().filer();
         if (run.flags().isOn("reallyDeleteFromVolume")) throw new CommandException(reason);
         run.err().println(reason);
     }
@@ -182,9 +180,9 @@ public final class VolumeFsckCommand implements ShellCommand {
         try (Progress progress = run.progress("checking", "chunks").of(ClusterTopology.ask(run.session().masters()).files(), 0)) {
             new FileVerification(filer, new ChunkCheck(run.session())).below("/", entry -> true, report.countedBy(progress));
         }
-        if (!json) run.out().println("checked " + count[0] + " files, " + count[1] + " lack data");
+        if (!json) run.out().println("checked " + count[0] + " files, " + count[1] + " with missing data");
         if (!json && isDeleting) run.out().println("deleted " + count[2] + " files");
-        if (count[1] > count[2]) throw new CommandException("data of " + (count[1] - count[2]) + " files is missing");
+        if (count[1] > count[2]) throw new CommandException((count[1] - count[2]) + " files have missing data");
     }
 
     private static boolean isDeleted(CommandRun run, boolean json, LostFiles lost, String path) throws IOException {
@@ -192,7 +190,7 @@ public final class VolumeFsckCommand implements ShellCommand {
         try {
             return lost.delete(path);
         } catch (IOException unknown) {
-            if (!json) run.out().println(path + " is kept: " + unknown.getMessage());
+            if (!json) run.out().println("keeping " + path + ": " + unknown.getMessage());
             return false;
         }
     }
@@ -201,7 +199,7 @@ public final class VolumeFsckCommand implements ShellCommand {
         List<ReplicatedVolume> all = PlannedSteps.cluster(run).volumes();
         List<Long> ids = VolumeIdFlags.list(run.flags().text("volumeId"));
         for (long id : ids) {
-            if (all.stream().noneMatch(volume -> volume.id().value() == id)) throw new CommandException("there is no volume " + id);
+            if (all.stream().noneMatch(volume -> volume.id().value() == id)) throw new CommandException("volume " + id + " not found");
         }
         String collection = run.flags().text("collection");
         if (!collection.isEmpty()) {

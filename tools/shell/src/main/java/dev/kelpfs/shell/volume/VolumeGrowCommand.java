@@ -21,12 +21,12 @@ public final class VolumeGrowCommand implements ShellCommand {
     private static final int MAX_VOLUMES = 1_000;
 
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.integer("count", 2, "number of new volumes"),
-            Flag.text("collection", "", "the collection, which must have a volume already"),
-            Flag.text("dataCenter", "", "only in this data center"),
-            Flag.text("rack", "", "only in this rack"),
-            Flag.text("dataNode", "", "only on this server"),
-            Flag.text("diskType", "", "only on disks of this type; empty for that of the volumes that are there")));
+            Flag.integer("count", 2, "number of volumes to create"),
+            Flag.text("collection", "", "collection name; it must already have a volume"),
+            Flag.text("dataCenter", "", "create volumes only in this data center"),
+            Flag.text("rack", "", "create volumes only in this rack"),
+            Flag.text("dataNode", "", "create volumes only on this server"),
+            Flag.text("diskType", "", "disk type; defaults to that of the existing volumes")));
 
     @Override
     public String name() {
@@ -41,7 +41,7 @@ public final class VolumeGrowCommand implements ShellCommand {
     @Override
     public String description() {
         return """
-                Creates empty volumes with the replication, time to live and disk type that the collection has.
+                Creates empty volumes with the collection's current replication, TTL and disk type.
                 Example: volume.grow -collection=pics -count=4 -dataCenter=dc1""";
     }
 
@@ -55,24 +55,22 @@ public final class VolumeGrowCommand implements ShellCommand {
         run.refuseArguments();
         String collection = run.required("collection");
         long count = run.flags().integer("count");
-        if (count < 1 || count > MAX_VOLUMES) throw new CommandException("-count must be 1 to " + MAX_VOLUMES + ", got " + count);
+        if (count < 1 || count > MAX_VOLUMES) throw new CommandException("-count must be between 1 and " + MAX_VOLUMES + ", got " + count);
         MasterRpc masters = run.session().masters();
         ClusterTopology before = ClusterTopology.ask(masters);
         DiskView disk = before.nodes().flatMap(node -> node.disks().stream())
                 .filter(each -> each.volumes().stream().anyMatch(volume -> volume.collection().equals(collection))).findFirst()
-                .orElseThrow(() -> new CommandException("collection " + collection + " has no volume to take the replication from; "
-                        + "collection.list shows those that have, and the first file creates others"));
+                .orElseThrow(() -> new CommandException("collection " + collection + " has no volume to copy the replication setting from;" + " see collection.list, or write a file to create the collection"));
         VolumeRow like = disk.volumes().stream().filter(volume -> volume.collection().equals(collection)).findFirst().orElseThrow();
         String type = run.flags().text("diskType");
         VolumeGrowRequest request = VolumeGrowRequest.newBuilder()
                 .setWritableVolumeCount((int) count).setCollection(collection).setReplication(like.replicaPlacement()).setTtl(like.ttl())
                 .setDiskType(type.isEmpty() ? disk.type() : type).setDataCenter(run.flags().text("dataCenter"))
                 .setRack(run.flags().text("rack")).setDataNode(run.flags().text("dataNode")).build();
-        masters.ask("new volumes", MasterRpc.LONG, stub -> stub.volumeGrow(request));
+        masters.ask("creating volumes", MasterRpc.LONG, stub -> stub.volumeGrow(request));
         Set<Long> made = ids(ClusterTopology.ask(masters), collection);
         made.removeAll(ids(before, collection));
-        run.out().println("collection " + collection + " has " + made.size() + " new volumes: "
-                + made.stream().map(String::valueOf).collect(Collectors.joining(", ")));
+        run.out().println("created " + made.size() + " volumes in collection " + collection + ": " + made.stream().map(String::valueOf).collect(Collectors.joining(", ")));
     }
 
     private static Set<Long> ids(ClusterTopology topology, String collection) {

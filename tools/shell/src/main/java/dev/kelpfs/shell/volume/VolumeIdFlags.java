@@ -17,7 +17,7 @@ public final class VolumeIdFlags {
         for (String item : text.split(",")) {
             if (!item.isBlank()) ids.add(one(item.strip()));
         }
-        if (ids.isEmpty() && !text.isEmpty()) throw new CommandException("-volumeId names no volume, got \"" + text + "\"");
+        if (ids.isEmpty() && !text.isEmpty()) throw new CommandException("-volumeId contains no volume id, got \"" + text + "\"");
         return List.copyOf(ids);
     }
 
@@ -33,7 +33,7 @@ public final class VolumeIdFlags {
     /** Refuses ids above 32 bits. Elsewhere they are truncated, but here that would select another volume than the typed one. */
     static long known(long id) throws CommandException {
         if (id < 1 || id > MAX_ID) {
-            throw new CommandException("-volumeId must be 1 to " + MAX_ID + ", got " + Long.toUnsignedString(id));
+            throw new CommandException("-volumeId must be between 1 and " + MAX_ID + ", got " + Long.toUnsignedString(id));
         }
         return id;
     }

@@ -18,13 +18,13 @@ public final class VolumeListCommand implements ShellCommand {
 
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.integer("v", TopologyText.ALL, "level of detail: 0 topology, 1 data centers, 2 racks, 3 servers, 4 disks, 5 volumes"),
-            Flag.text("collectionPattern", "", "only collections of this name, with * and ?; _default is the one without a name"),
-            Flag.toggle("readonly", false, "only volumes that are read-only"),
-            Flag.toggle("writable", false, "only volumes that are not read-only and not full"),
-            Flag.integer("volumeId", 0, "only the volume of this id"),
-            Flag.text("dataCenter", "", "only this data center"),
-            Flag.text("rack", "", "only this rack"),
-            Flag.text("dataNode", "", "only this server, host:port or its id"),
+            Flag.text("collectionPattern", "", "collection name pattern; supports * and ?; use _default for the unnamed collection"),
+            Flag.toggle("readonly", false, "show only read-only volumes"),
+            Flag.toggle("writable", false, "show only volumes that are writable and not full"),
+            Flag.integer("volumeId", 0, "show only this volume"),
+            Flag.text("dataCenter", "", "show only this data center"),
+            Flag.text("rack", "", "show only this rack"),
+            Flag.text("dataNode", "", "show only this server, by host:port or id"),
             CommandRun.FORM));
 
     @Override
@@ -40,8 +40,8 @@ public final class VolumeListCommand implements ShellCommand {
     @Override
     public String description() {
         return """
-                Lists volumes as a tree of data centers, racks, servers and disks. If some are left out by flags, levels
-                without any are left out too. A volume id that is in use in two collections is warned of at the end.
+                Lists volumes as a tree of data centers, racks, servers and disks. When filtering, branches with no
+                matching volumes are omitted. Prints a warning for any volume id used by more than one collection.
                 Example: volume.list -writable -collectionPattern=pics*""";
     }
 
@@ -69,7 +69,7 @@ public final class VolumeListCommand implements ShellCommand {
     }
 
     private static int depth(long level) throws CommandException {
-        if (level < 0) throw new CommandException("-v must be 0 to " + TopologyText.ALL + ", got " + level);
+        if (level < 0) throw new CommandException("-v must be between 0 and " + TopologyText.ALL + ", got " + level);
         return (int) Math.min(level, TopologyText.ALL);
     }
 
@@ -77,7 +77,7 @@ public final class VolumeListCommand implements ShellCommand {
         long id = flags.integer("volumeId");
         if (id != 0) VolumeIdFlags.known(id);
         if (flags.isOn("readonly") && flags.isOn("writable")) {
-            throw new CommandException("-readonly and -writable exclude each other");
+            throw new CommandException("-readonly and -writable are mutually exclusive");
         }
         return new VolumeFilter(flags.text("collectionPattern"), id, flags.isOn("readonly"), flags.isOn("writable"),
                 sizeLimitMb << BYTES_OF_MIB_SHIFT, flags.text("dataCenter"), flags.text("rack"), flags.text("dataNode"));

@@ -22,12 +22,12 @@ public final class VolumeMarkCommand implements ShellCommand {
     private static final String UNNAMED = "_default";
 
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("node", "", "the volume server, host:port"),
-            Flag.text("volumeId", "", "the volume on it"),
-            Flag.text("collection", "", "instead of both: all copies of this collection's volumes; _default is the one without a name"),
-            Flag.toggle("writable", false, "make writable"),
-            Flag.toggle("readonly", false, "make read-only, without deletions"),
-            Flag.toggle("readonlyCanDelete", false, "make read-only, but allow deletions")));
+            Flag.text("node", "", "volume server, host:port"),
+            Flag.text("volumeId", "", "volume id"),
+            Flag.text("collection", "", "mark all replicas in this collection, instead of -node and -volumeId;" + " use _default for the unnamed collection"),
+            Flag.toggle("writable", false, "mark as writable"),
+            Flag.toggle("readonly", false, "mark as read-only, rejecting deletions too"),
+            Flag.toggle("readonlyCanDelete", false, "mark as read-only, but allow deletions")));
 
     private enum Mark {
         WRITABLE("writable"),
@@ -48,14 +48,14 @@ public final class VolumeMarkCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "make volumes read-only or writable";
+        return "mark volumes as read-only or writable";
     }
 
     @Override
     public String description() {
         return """
-                Marks one copy of a volume, or all copies of a collection's volumes. The mark outlives a restart of the
-                server. Of a collection, those that cannot be marked are named at the end and do not stop the others.
+                Marks one replica of a volume, or all replicas in a collection. The setting persists across server
+                restarts. Replicas that cannot be marked are reported at the end and do not stop the others.
                 Examples: volume.mark -node=10.0.0.7:8080 -volumeId=3 -readonly; volume.mark -collection=pics -writable""";
     }
 
@@ -84,46 +84,44 @@ public final class VolumeMarkCommand implements ShellCommand {
             try {
                 mark(run.session().volumeServers(), replica, mark);
                 marked++;
-                run.out().println("volume " + replica.volume() + " on " + replica.server() + " is " + mark.flag + " now");
+                run.out().println("volume " + replica.volume() + " on " + replica.server() + " is now " + mark.flag);
             } catch (ServerCallException | CommandException failed) {
                 failures.add(failed.getMessage());
             }
         }
         if (!failures.isEmpty()) {
-            throw new CommandException(replicas.size() - marked + " of " + replicas.size() + " copies are not marked: "
-                    + String.join("; ", failures));
+            throw new CommandException("failed to mark " + replicas.size() - marked + " of " + replicas.size() + " replicas: " + String.join("; ", failures));
         }
     }
 
     private static Mark mark(CommandRun run) throws CommandException {
         List<Mark> selected = Stream.of(Mark.values()).filter(mark -> run.flags().isOn(mark.flag)).toList();
-        if (selected.size() != 1) throw new CommandException("give exactly one of -writable, -readonly and -readonlyCanDelete");
+        if (selected.size() != 1) throw new CommandException("specify exactly one of -writable, -readonly and -readonlyCanDelete");
         return selected.getFirst();
     }
 
     private static List<Replica> replicas(CommandRun run, ClusterTopology topology) throws CommandException {
         String collection = run.flags().text("collection");
         boolean single = !run.flags().text("node").isEmpty() || !run.flags().text("volumeId").isEmpty();
-        if (single == !collection.isEmpty()) throw new CommandException("give -node and -volumeId, or -collection");
+        if (single == !collection.isEmpty()) throw new CommandException("specify either -node and -volumeId, or -collection");
         if (single) return List.of(Replicas.on(topology, run.required("node"), VolumeIdFlags.one(run.required("volumeId"))));
         List<Replica> replicas = Replicas.ofCollection(topology, collection.equals(UNNAMED) ? "" : collection);
-        if (replicas.isEmpty()) throw new CommandException("there is no volume in collection " + collection);
+        if (replicas.isEmpty()) throw new CommandException("collection " + collection + " has no volumes");
         return replicas;
     }
 
     private static void mark(VolumeServerRpc servers, Replica replica, Mark mark) throws ServerCallException, CommandException {
-        String what = "mark of volume " + replica.volume();
+        String what = "marking volume " + replica.volume();
         int id = (int) replica.volume();
         servers.ask(what, replica.server(), MasterRpc.SHORT, stub -> switch (mark) {
             case WRITABLE -> stub.volumeMarkWritable(VolumeMarkWritableRequest.newBuilder().setVolumeId(id).build());
             case READONLY, READONLY_CAN_DELETE -> stub.volumeMarkReadonly(VolumeMarkReadonlyRequest.newBuilder()
                     .setVolumeId(id).setPersist(true).setCanDelete(mark == Mark.READONLY_CAN_DELETE).build());
         });
-        boolean readOnly = servers.ask("status of volume " + replica.volume(), replica.server(), MasterRpc.SHORT,
+        boolean readOnly = servers.ask("status request for volume " + replica.volume(), replica.server(), MasterRpc.SHORT,
                 stub -> stub.volumeStatus(VolumeStatusRequest.newBuilder().setVolumeId(id).build())).getIsReadOnly();
         if (readOnly == (mark == Mark.WRITABLE)) {
-            throw new CommandException("volume " + replica.volume() + " on " + replica.server() + " was marked and is still "
-                    + (readOnly ? "read-only: its disk is low, or a check has found it damaged; see the server's log" : "writable"));
+            throw new CommandException("volume " + replica.volume() + " on " + replica.server() + " was marked but is still " + (readOnly ? "read-only: its disk is low on space, or a scrub found corruption; see the server log" : "writable"));
         }
     }
 }

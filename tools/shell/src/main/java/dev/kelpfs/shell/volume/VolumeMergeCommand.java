@@ -17,8 +17,8 @@ import java.util.List;
 /** {@code volume.merge}. */
 public final class VolumeMergeCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("volumeId", "", "the volume"),
-            Flag.toggle("apply", true, "-apply=false only shows the differences")));
+            Flag.text("volumeId", "", "volume id"),
+            Flag.toggle("apply", true, "use -apply=false for a dry run that shows the differences")));
 
     @Override
     public String name() {
@@ -27,15 +27,15 @@ public final class VolumeMergeCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "give all copies of a volume the files that any of them has";
+        return "merge divergent replicas so that each has every file";
     }
 
     @Override
     public String description() {
         return """
-                For copies that lack files of each other. As volume.check.disk -apply, but a file that one copy lacks is stored there again
-                also if it may have been deleted before the last vacuum: nothing is lost, and deleted files may come back. That is only
-                possible after a vacuum by a server that is not Kelp's. Example: volume.merge -volumeId=3""";
+                Merges replicas that have diverged. Like volume.check.disk -apply, but restores a missing file even if it may
+                have been deleted before the last vacuum: no data is lost, but deleted files may reappear. This can only
+                happen after a vacuum by a non-Kelp server. Example: volume.merge -volumeId=3""";
     }
 
     @Override
@@ -50,16 +50,16 @@ public final class VolumeMergeCommand implements ShellCommand {
         if (apply) run.requireLock();
         ClusterView cluster = PlannedSteps.cluster(run);
         ReplicatedVolume volume = ClusterParts.volume(cluster, run.required("volumeId"));
-        if (volume.replicas().size() < 2) throw new CommandException("volume " + volume.id() + " has only one copy");
+        if (volume.replicas().size() < 2) throw new CommandException("volume " + volume.id() + " has only one replica");
         if (!volume.contradiction().isEmpty()) {
-            throw new CommandException("the copies of volume " + volume.id() + " contradict each other: " + volume.contradiction());
+            throw new CommandException("volume " + volume.id() + " has conflicting replicas: " + volume.contradiction());
         }
         try (Progress _ = run.progress("comparing volume " + volume.id(), "")) {
             CopyReconciler.Result result = new CopyReconciler(run.session().channels(), run.session().random()).reconcile(
                     volume.id(), volume.servers().stream().map(StorageServer::address).toList(),
                     apply ? CopyReconciler.Mode.UNITE : CopyReconciler.Mode.COMPARE);
             run.out().println(result.text());
-            if (apply && !result.equal()) throw new CommandException("the copies still differ; repeat it when nobody writes there");
+            if (apply && !result.equal()) throw new CommandException("the replicas still differ; retry when the volume is not being written to");
         } catch (StepFailedException failed) {
             throw new CommandException(String.valueOf(failed.getMessage()));
         }

@@ -14,8 +14,8 @@ import java.util.List;
 /** {@code volume.mount}. */
 public final class VolumeMountCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("node", "", "the volume server, host:port"),
-            Flag.text("volumeId", "", "the volume")));
+            Flag.text("node", "", "volume server, host:port"),
+            Flag.text("volumeId", "", "volume id")));
 
     @Override
     public String name() {
@@ -30,7 +30,7 @@ public final class VolumeMountCommand implements ShellCommand {
     @Override
     public String description() {
         return """
-                Has a server serve a volume whose files lie in one of its directories.
+                Mounts a volume whose files are in one of the server's data directories.
                 Example: volume.mount -node=10.0.0.7:8080 -volumeId=3""";
     }
 
@@ -49,8 +49,8 @@ public final class VolumeMountCommand implements ShellCommand {
         run.refuseArguments();
         StorageServer server = ClusterParts.server(PlannedSteps.cluster(run), run.required("node"));
         long volume = VolumeIdFlags.one(run.required("volumeId"));
-        run.session().volumeServers().ask("mount of volume " + volume, server.address(), MasterRpc.LONG,
+        run.session().volumeServers().ask("mounting volume " + volume, server.address(), MasterRpc.LONG,
                 stub -> stub.volumeMount(VolumeMountRequest.newBuilder().setVolumeId((int) volume).build()));
-        run.out().println("volume " + volume + " is mounted on " + server);
+        run.out().println("mounted volume " + volume + " on " + server);
     }
 }

@@ -28,12 +28,12 @@ public final class VolumeScrubCommand implements ShellCommand {
     private static final int MAX_CONCURRENT = 1_000;
 
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("node", "", "only these volume servers, host:port with commas between them"),
-            Flag.text("volumeId", "", "only the volumes of these ids, with commas between them"),
-            Flag.text("mode", "full", "index reads the index files only; local and full read every record"),
-            Flag.toggle("markBrokenReadonly", false, "make broken volumes read-only, also after a restart of their server"),
-            Flag.integer("maxParallelization", 10, "number of servers that work in parallel"),
-            Flag.toggle("details", false, "print the details of each damage"),
+            Flag.text("node", "", "scrub only these volume servers (comma-separated host:port)"),
+            Flag.text("volumeId", "", "comma-separated ids of the volumes to scrub"),
+            Flag.text("mode", "full", "index reads only the index files; local and full read every record"),
+            Flag.toggle("markBrokenReadonly", false, "mark corrupt volumes as read-only; persists across server restarts"),
+            Flag.integer("maxParallelization", 10, "number of servers to scrub in parallel"),
+            Flag.toggle("details", false, "print details of each corruption found"),
             CommandRun.FORM));
 
     @Override
@@ -43,15 +43,15 @@ public final class VolumeScrubCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "find damaged volumes";
+        return "check volumes for corruption";
     }
 
     @Override
     public String description() {
         return """
-                Has the volume servers read their volumes and compare them with their checksums and indexes, while they are in
-                use. Fails if a volume is broken, or a server did not end its work. The servers' -maintenanceMBps bounds how fast
-                they read.
+                Verifies volumes against their checksums and indexes while they stay online. Fails if a volume is corrupt
+                or a server does not finish. The read rate is limited by each server's
+                -maintenanceMBps.
                 Examples: volume.scrub -details; volume.scrub -node=10.0.0.7:8080 -volumeId=3,7 -markBrokenReadonly""";
     }
 
@@ -71,7 +71,7 @@ public final class VolumeScrubCommand implements ShellCommand {
         boolean json = run.wantsJson();
         long parallelServers = run.flags().integer("maxParallelization");
         if (parallelServers < 1 || parallelServers > MAX_CONCURRENT) {
-            throw new CommandException("-maxParallelization must be 1 to " + MAX_CONCURRENT + ", got " + parallelServers);
+            throw new CommandException("-maxParallelization must be between 1 and " + MAX_CONCURRENT + ", got " + parallelServers);
         }
         ScrubVolumeRequest request = ScrubVolumeRequest.newBuilder()
                 .setMode(mode(run.flags().text("mode")))
@@ -83,7 +83,7 @@ public final class VolumeScrubCommand implements ShellCommand {
         boolean details = run.flags().isOn("details");
         List<ServerScrub> scrubs = new ArrayList<>();
         try (ExecutorService threads = Executors.newFixedThreadPool((int) parallelServers, Thread.ofVirtual().factory());
-                Progress progress = run.progress("reading", "servers").of(volumes.size(), 0)) {
+                Progress progress = run.progress("scrubbing", "servers").of(volumes.size(), 0)) {
             ExecutorCompletionService<ServerScrub> ended = new ExecutorCompletionService<>(threads);
             volumes.forEach((server, there) -> ended.submit(() -> scrub(run, server, there, request)));
             try {
@@ -98,7 +98,7 @@ public final class VolumeScrubCommand implements ShellCommand {
                 throw stop;
             } catch (ExecutionException bug) {
                 threads.shutdownNow();
-                throw new IllegalStateException("a scrub failed with an unexpected error", bug.getCause());
+                throw new IllegalStateException("scrub failed with an unexpected error", bug.getCause());
             }
         }
         if (json) run.json(scrubs);

@@ -16,8 +16,8 @@ import java.util.List;
 /** {@code volume.unmount}. */
 public final class VolumeUnmountCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("node", "", "the volume server, host:port"),
-            Flag.text("volumeId", "", "the volume")));
+            Flag.text("node", "", "volume server, host:port"),
+            Flag.text("volumeId", "", "volume id")));
 
     @Override
     public String name() {
@@ -26,13 +26,13 @@ public final class VolumeUnmountCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "unmount a volume on a server";
+        return "unmount a volume from a server";
     }
 
     @Override
     public String description() {
         return """
-                Has a server give a volume up; its files stay. The leading master may restore the missing copy elsewhere.
+                Unmounts a volume, leaving its files on disk. The leader may recreate the missing replica on another server.
                 Example: volume.unmount -node=10.0.0.7:8080 -volumeId=3""";
     }
 
@@ -54,8 +54,8 @@ public final class VolumeUnmountCommand implements ShellCommand {
         ReplicatedVolume volume = ClusterParts.volume(cluster, run.required("volumeId"));
         // A server reports success also for a volume that it does not have.
         ClusterParts.replica(cluster, volume, run.required("node"));
-        run.session().volumeServers().ask("unmount of volume " + volume.id(), server.address(), MasterRpc.LONG,
+        run.session().volumeServers().ask("unmounting volume " + volume.id(), server.address(), MasterRpc.LONG,
                 stub -> stub.volumeUnmount(VolumeUnmountRequest.newBuilder().setVolumeId(volume.id().bits()).build()));
-        run.out().println("volume " + volume.id() + " is unmounted on " + server);
+        run.out().println("unmounted volume " + volume.id() + " from " + server);
     }
 }

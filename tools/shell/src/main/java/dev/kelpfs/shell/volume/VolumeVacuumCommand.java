@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
 /** {@code volume.vacuum}. */
 public final class VolumeVacuumCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.decimal("garbageThreshold", "0.3", "vacuum volumes of which at least this share is garbage, 0 to 1"),
-            Flag.text("collection", "", "only volumes of this collection"),
-            Flag.text("volumeId", "", "only the volumes of these ids, with commas between them")));
+            Flag.decimal("garbageThreshold", "0.3", "minimum garbage ratio at which a volume is vacuumed, 0 to 1"),
+            Flag.text("collection", "", "vacuum only this collection"),
+            Flag.text("volumeId", "", "comma-separated ids of the volumes to vacuum")));
 
     @Override
     public String name() {
@@ -29,13 +29,13 @@ public final class VolumeVacuumCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "free the space of deleted files";
+        return "reclaim the space used by deleted files";
     }
 
     @Override
     public String description() {
         return """
-                Has the master vacuum the volumes that have enough garbage, on all their servers; returns when that is done.
+                Vacuums all replicas of the volumes that reach the garbage threshold, and waits for completion.
                 Example: volume.vacuum -garbageThreshold=0.1 -volumeId=3,7""";
     }
 
@@ -53,7 +53,7 @@ public final class VolumeVacuumCommand implements ShellCommand {
     public void run(CommandRun run) throws CommandException, ServerCallException {
         run.refuseArguments();
         double threshold = run.flags().decimal("garbageThreshold");
-        if (!(threshold >= 0 && threshold <= 1)) throw new CommandException("-garbageThreshold must be 0 to 1, got " + threshold);
+        if (!(threshold >= 0 && threshold <= 1)) throw new CommandException("-garbageThreshold must be between 0 and 1, got " + threshold);
         List<Long> ids = VolumeIdFlags.list(run.flags().text("volumeId"));
         String collection = run.flags().text("collection");
         MasterRpc masters = run.session().masters();
@@ -71,7 +71,7 @@ public final class VolumeVacuumCommand implements ShellCommand {
         List<String> failures = new ArrayList<>();
         for (long id : ids) {
             if (!run.holdsLock()) {
-                failures.add("volume " + id + " and those after it: " + run.lockLost());
+                failures.add("skipped volume " + id + " and the remaining volumes: " + run.lockLost());
                 break;
             }
             try {
@@ -95,11 +95,10 @@ public final class VolumeVacuumCommand implements ShellCommand {
                 .collect(Collectors.toSet());
         List<Long> unknown = ids.stream().filter(id -> !known.contains(id)).toList();
         if (!unknown.isEmpty()) {
-            throw new CommandException("there is no volume " + unknown.stream().map(String::valueOf).collect(Collectors.joining(", "))
-                    + (collection.isEmpty() ? "" : " in collection " + collection) + "; volume.list shows those that are there");
+            throw new CommandException("volume " + unknown.stream().map(String::valueOf).collect(Collectors.joining(", ")) + " not found" + (collection.isEmpty() ? "" : " in collection " + collection) + "; run volume.list to see the available volumes");
         }
         if (!collection.isEmpty() && known.isEmpty()) {
-            throw new CommandException("there is no volume in collection " + collection + "; collection.list shows those that are there");
+            throw new CommandException("collection " + collection + " has no volumes; run collection.list to see the available collections");
         }
     }
 }

@@ -26,12 +26,12 @@ public final class VolumeVacuumSwitchCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return enables ? "have the master vacuum volumes by itself again" : "stop the master from vacuuming volumes by itself";
+        return enables ? "enable automatic vacuum on the master" : "disable automatic vacuum on the master";
     }
 
     @Override
     public String description() {
-        return "It holds until the other command, or until another master leads. volume.vacuum works in any case.";
+        return "The setting lasts until it is changed again or the leader changes. It does not affect manual runs" + " of volume.vacuum.";
     }
 
     @Override
@@ -49,9 +49,9 @@ public final class VolumeVacuumSwitchCommand implements ShellCommand {
         run.refuseArguments();
         MasterRpc masters = run.session().masters();
         if (enables) {
-            masters.ask("vacuum switch", MasterRpc.SHORT, stub -> stub.enableVacuum(EnableVacuumRequest.getDefaultInstance()));
+            masters.ask("enabling vacuum", MasterRpc.SHORT, stub -> stub.enableVacuum(EnableVacuumRequest.getDefaultInstance()));
         } else {
-            masters.ask("vacuum switch", MasterRpc.SHORT, stub -> stub.disableVacuum(DisableVacuumRequest.getDefaultInstance()));
+            masters.ask("disabling vacuum", MasterRpc.SHORT, stub -> stub.disableVacuum(DisableVacuumRequest.getDefaultInstance()));
         }
     }
 }

@@ -16,10 +16,10 @@ import java.util.List;
 /** {@code volumeServer.evacuate}. */
 public final class VolumeServerEvacuateCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("node", "", "the volume server, host:port"),
-            Flag.text("target", "", "move volumes only to this server; empty for all"),
-            Flag.toggle("apply", false, "execute the plan"),
-            Flag.toggle("force", false, "the older name of -apply"),
+            Flag.text("node", "", "volume server, host:port"),
+            Flag.text("target", "", "move volumes only to this server; defaults to any server"),
+            Flag.toggle("apply", false, "execute the plan; without this flag, do a dry run"),
+            Flag.toggle("force", false, "legacy alias for -apply"),
             CommandRun.FORM));
 
     @Override
@@ -35,8 +35,9 @@ public final class VolumeServerEvacuateCommand implements ShellCommand {
     @Override
     public String description() {
         return """
-                Shows where the volumes of a server would go; with -apply they are moved. What cannot go anywhere is named at the end and
-                stops no other. Erasure-coded shards stay: ec.balance moves them. Then volumeServer.leave, and stop the server.
+                Plans moves for all volumes on a server; with -apply, executes them. Volumes that cannot be placed are reported
+                at the end and do not stop the others. EC shards are not moved; use ec.balance for those. Afterwards, run
+                volumeServer.leave and stop the server.
                 Example: volumeServer.evacuate -node=10.0.0.7:8080 -apply""";
     }
 

@@ -17,9 +17,9 @@ import java.util.List;
 /** {@code volumeServer.leave}. */
 public final class VolumeServerLeaveCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("node", "", "the volume server, host:port"),
-            Flag.toggle("apply", false, "deregister the server; otherwise only its volumes are listed"),
-            Flag.toggle("force", false, "the older name of -apply")));
+            Flag.text("node", "", "volume server, host:port"),
+            Flag.toggle("apply", false, "deregister the server; without this flag, do a dry run"),
+            Flag.toggle("force", false, "legacy alias for -apply")));
 
     @Override
     public String name() {
@@ -34,8 +34,8 @@ public final class VolumeServerLeaveCommand implements ShellCommand {
     @Override
     public String description() {
         return """
-                The server stops telling the master of itself, so that nobody is sent there any more. It serves on until it is
-                stopped; only a restart brings it back. Run volumeServer.evacuate before.
+                The server stops sending heartbeats, so the master no longer routes clients to it. It keeps serving until it is
+                stopped; it rejoins only after a restart. Run volumeServer.evacuate first.
                 Example: volumeServer.leave -node=10.0.0.7:8080 -apply""";
     }
 
@@ -52,12 +52,12 @@ public final class VolumeServerLeaveCommand implements ShellCommand {
         long volumes = cluster.volumes().stream().filter(volume -> volume.isOn(server)).count();
         run.out().println(server + " has " + volumes + " volumes");
         if (!run.flags().isOn("apply") && !run.flags().isOn("force")) {
-            run.out().println("nothing is done without -apply");
+            run.out().println("dry run: no changes made; use -apply to deregister the server");
             return;
         }
         run.requireLock();
-        run.session().volumeServers().ask("leave", server.address(), MasterRpc.SHORT,
+        run.session().volumeServers().ask("leave request", server.address(), MasterRpc.SHORT,
                 stub -> stub.volumeServerLeave(VolumeServerLeaveRequest.getDefaultInstance()));
-        run.out().println(server + " has left the cluster; stop it when its clients are done");
+        run.out().println(server + " has left the cluster; stop it once its clients have drained");
     }
 }

@@ -21,9 +21,9 @@ import java.util.List;
 /** {@code volumeServer.state}. */
 public final class VolumeServerStateCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("nodes", "", "only these volume servers, host:port with commas between them"),
-            Flag.toggle("maintenanceOn", false, "refuse calls that change volumes"),
-            Flag.toggle("maintenanceOff", false, "accept such calls again")));
+            Flag.text("nodes", "", "select only these volume servers (comma-separated host:port)"),
+            Flag.toggle("maintenanceOn", false, "enter maintenance mode, rejecting volume management operations"),
+            Flag.toggle("maintenanceOff", false, "exit maintenance mode")));
 
     @Override
     public String name() {
@@ -32,13 +32,13 @@ public final class VolumeServerStateCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "show or change whether volume servers are in maintenance";
+        return "show or set maintenance mode on volume servers";
     }
 
     @Override
     public String description() {
         return """
-                In maintenance a server refuses copies, vacuums, marks and deletions of volumes. Files are read and written all the same.
+                In maintenance mode, a server rejects volume copy, vacuum, mark and delete operations. File I/O is unaffected.
                 Example: volumeServer.state -nodes=10.0.0.7:8080 -maintenanceOn""";
     }
 
@@ -52,7 +52,7 @@ public final class VolumeServerStateCommand implements ShellCommand {
         run.refuseArguments();
         boolean on = run.flags().isOn("maintenanceOn");
         boolean off = run.flags().isOn("maintenanceOff");
-        if (on && off) throw new CommandException("-maintenanceOn and -maintenanceOff exclude each other");
+        if (on && off) throw new CommandException("-maintenanceOn and -maintenanceOff are mutually exclusive");
         ClusterView cluster = PlannedSteps.cluster(run);
         List<StorageServer> servers = new ArrayList<>();
         for (String node : run.flags().text("nodes").split(",")) {
@@ -61,11 +61,11 @@ public final class VolumeServerStateCommand implements ShellCommand {
         if (run.flags().text("nodes").isEmpty()) servers.addAll(cluster.servers());
         VolumeServerRpc calls = run.session().volumeServers();
         for (StorageServer server : servers) {
-            VolumeServerState state = calls.ask("state", server.address(), MasterRpc.SHORT,
+            VolumeServerState state = calls.ask("state request", server.address(), MasterRpc.SHORT,
                     stub -> stub.getState(GetStateRequest.getDefaultInstance())).getState();
             if (on || off) {
                 SetStateRequest change = SetStateRequest.newBuilder().setState(state.toBuilder().setMaintenance(on)).build();
-                state = calls.ask("change of state", server.address(), MasterRpc.SHORT, stub -> stub.setState(change)).getState();
+                state = calls.ask("state change", server.address(), MasterRpc.SHORT, stub -> stub.setState(change)).getState();
             }
             run.out().println(server + " -> Maintenance mode: " + (state.getMaintenance() ? "yes" : "no"));
         }

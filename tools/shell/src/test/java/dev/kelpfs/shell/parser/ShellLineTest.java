@@ -22,7 +22,7 @@ class ShellLineTest {
 
     @Test
     void whatIsNotClosedIsRefused() {
-        assertThatThrownBy(() -> ShellLine.words("a 'b")).hasMessageContaining("not closed");
+        assertThatThrownBy(() -> ShellLine.words("a 'b")).hasMessageContaining("unterminated");
         assertThatThrownBy(() -> ShellLine.words("a\\")).hasMessageContaining("backslash");
     }
 }

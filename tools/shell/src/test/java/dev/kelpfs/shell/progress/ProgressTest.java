@@ -108,8 +108,7 @@ class ProgressTest {
             clock.begun.countDown();
             clock.asleep.await();
         }
-        assertThat(shown()).isEqualTo("<encoding: 0 of 2 volumes, 0 %, 0:00 so far<encoding: 0 of 2 volumes, 0 %, 0:01 so far"
-                + "<encoding: 0 of 2 volumes, 0 %, 0:01 so far<");
+        assertThat(shown()).isEqualTo("<encoding: 0 of 2 volumes, 0 %, 0:00 elapsed<encoding: 0 of 2 volumes, 0 %, 0:01" + " elapsed<encoding: 0 of 2 volumes, 0 %, 0:01 elapsed<");
     }
 
     @Test
@@ -139,6 +138,6 @@ class ProgressTest {
     @Test
     void withoutATotalTheTimeSoFarIsShown() {
         assertThat(new ProgressState("looking", "files", 500, 0, 0, 0, Duration.ofSeconds(10)).text())
-                .isEqualTo("looking: 500 files, 50/s, 0:10 so far");
+                .isEqualTo("looking: 500 files, 50/s, 0:10 elapsed");
     }
 }

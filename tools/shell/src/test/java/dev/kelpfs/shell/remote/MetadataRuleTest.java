@@ -19,7 +19,7 @@ class MetadataRuleTest {
         assertThat(MetadataRule.decide(OBJECT, Optional.of(file(100, "tag")))).isEqualTo(Action.SAME);
         assertThat(MetadataRule.decide(OBJECT, Optional.of(file(100, "older")))).isEqualTo(Action.UPDATE);
         assertThat(MetadataRule.decide(OBJECT, Optional.of(file(101, "older")))).isEqualTo(Action.KEEP);
-        assertThat(MetadataRule.decide(OBJECT, Optional.of(Entry.getDefaultInstance()))).as("a file made here").isEqualTo(Action.KEEP);
+        assertThat(MetadataRule.decide(OBJECT, Optional.of(Entry.getDefaultInstance()))).as("a locally created file").isEqualTo(Action.KEEP);
         assertThat(MetadataRule.decide(OBJECT, Optional.of(Entry.newBuilder().setIsDirectory(true).build()))).isEqualTo(Action.KEEP);
     }
 

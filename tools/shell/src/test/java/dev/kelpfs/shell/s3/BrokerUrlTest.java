@@ -22,6 +22,6 @@ class BrokerUrlTest {
                 "nats", "http://u:secret@host", "amqp", "amqp://u:secret @host", "kafka", "kafka://u:secret@host");
         wrong.forEach((kind, url) -> assertThatThrownBy(() -> BrokerUrl.settings(kind, url)).as(url)
                 .hasMessageStartingWith("-url ").hasMessageNotContaining("secret"));
-        assertThatThrownBy(() -> BrokerUrl.settings("nats", "nats://a:b@n1,nats://n2")).hasMessageContaining("differ in the host only");
+        assertThatThrownBy(() -> BrokerUrl.settings("nats", "nats://a:b@n1,nats://n2")).hasMessageContaining("differ only in the host");
     }
 }

@@ -177,8 +177,7 @@ final class ChangeRecord {
                 case DELETE -> new RowChange.Delete(text(in), text(in));
                 case CLEAR -> new RowChange.Clear(text(in));
                 case PUT_VALUE -> new RowChange.PutValue(bytes(in), bytes(in));
-                default -> throw new IOException("the record of the last change has a step of kind " + kind
-                        + ", which this release does not know; start the filer that wrote it once more");
+                default -> throw new IOException("the write-ahead record contains a step of kind " + kind + ", which this release does not support; start the filer release that wrote it once more");
             });
         }
         return changes;
@@ -191,7 +190,7 @@ final class ChangeRecord {
     private static byte[] bytes(DataInputStream in) throws IOException {
         int length = in.readInt();
         byte[] bytes = in.readNBytes(length);
-        if (bytes.length != length) throw new EOFException("the record of the last change is cut off");
+        if (bytes.length != length) throw new EOFException("the write-ahead record is truncated");
         return bytes;
     }
 }

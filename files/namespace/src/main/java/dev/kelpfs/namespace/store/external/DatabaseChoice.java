@@ -37,9 +37,8 @@ public record DatabaseChoice(StoreSettings settings, ClassLoader drivers, Map<En
         } catch (ConfigurationException wrong) {
             throw new IOException(wrong.getMessage(), wrong);
         } catch (ServiceConfigurationError | LinkageError broken) {
-            throw new IOException("the jars in " + drivers.getName() + " for [" + settings.type() + "] cannot be used: " + broken, broken);
+            throw new IOException("cannot load the jars in " + drivers.getName() + " for [" + settings.type() + "]: " + broken, broken);
         }
-        throw new IOException("no jar in " + drivers.getName() + " has a store for [" + settings.type() + "]"
-                + (settings.type().startsWith(PLUGIN) ? "" : "; " + DriverLibraries.REMEDY));
+        throw new IOException("no jar in " + drivers.getName() + " provides a store for [" + settings.type() + "]" + (settings.type().startsWith(PLUGIN) ? "" : "; " + DriverLibraries.REMEDY));
     }
 }

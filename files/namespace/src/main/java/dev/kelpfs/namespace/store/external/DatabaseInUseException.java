@@ -12,8 +12,7 @@ public final class DatabaseInUseException extends IOException {
 
     /** @param database its kind and address */
     DatabaseInUseException(String database, Optional<ServerAddress> owner) {
-        super("another filer uses the names in " + database + ". One filer at a time can use a database; stop the other one, or give this"
-                + " one a place of its own");
+        super("another filer is using the metadata store in " + database + ". Only one filer can use a database at a time; stop the other filer, or configure a separate" + " database for this one");
         this.owner = owner;
     }
 

@@ -77,7 +77,7 @@ public final class ExternalStore implements EntryStore {
 
     private void completeAfterCrash(ChangeRecord.Recorded last) throws IOException {
         if (ReferenceEvents.areThereAfter(last.time(), database)) {
-            LOG.warn("a filer of SeaweedFS used {} since this one stopped at {}, so its last change is left as it is: {} rows",
+            LOG.warn("a SeaweedFS filer has used {} since this filer stopped at {};" + " not replaying its last change ({} rows)",
                     database, last.time(), last.changes().size());
         } else {
             database.write(last.changes());
@@ -98,7 +98,7 @@ public final class ExternalStore implements EntryStore {
         PathDatabases database = connect(choice, owner);
         try {
             ExternalStore store = new ExternalStore(database, clock, owner.ticker());
-            LOG.info("the names are kept in {}", database);
+            LOG.info("metadata is stored in {}", database);
             return store;
         } catch (IOException | RuntimeException failed) {
             database.close();

@@ -78,7 +78,7 @@ final class LargeMoves implements EntryReader, AutoCloseable {
     /** Notes that the contents of a directory are to be moved. @return the name of the note, for {@link #show} */
     String note(EntryPath from, EntryPath to, RowChanges changes) throws IOException {
         if (moves.size() >= MAX_MOVES) {
-            throw new IOException("the contents of " + MAX_MOVES + " renamed directories are still being moved; try later");
+            throw new IOException("the contents of " + MAX_MOVES + " renamed directories are still being moved; try again later");
         }
         String name = "%08d".formatted(++lastNote);
         changes.put(DIRECTORY, name, (from + "\0" + to).getBytes(UTF_8), 0);
@@ -119,7 +119,7 @@ final class LargeMoves implements EntryReader, AutoCloseable {
                 return;
             } catch (IOException failed) {
                 if (Thread.currentThread().isInterrupted()) throw new InterruptedException();
-                LOG.warn("the contents of {}, now {}, are not moved yet; trying again: {}", from, to, failed.getMessage());
+                LOG.warn("failed to move the contents of {} (renamed to {}); retrying: {}", from, to, failed.getMessage());
                 ticker.sleep(RETRY);
             }
         }
@@ -143,7 +143,7 @@ final class LargeMoves implements EntryReader, AutoCloseable {
             } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
             }
-            throw new IOException("the contents of " + move.to + ", which was renamed, are still on their way; try again later");
+            throw new IOException("the contents of renamed directory " + move.to + " are still being moved; try again later");
         }
     }
 

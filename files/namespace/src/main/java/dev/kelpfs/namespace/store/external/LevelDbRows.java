@@ -73,7 +73,7 @@ final class LevelDbRows implements FilerStore {
         try {
             rows = new LevelDbRows(directory, work);
         } catch (RocksDBException failed) {
-            throw new IOException(work + " cannot be written: " + failed.getMessage(), failed);
+            throw new IOException("cannot write to " + work + ": " + failed.getMessage(), failed);
         }
         try {
             for (String part : parts) rows.copy(part, disk, progress);
@@ -90,8 +90,7 @@ final class LevelDbRows implements FilerStore {
         List<String> numbered = new ArrayList<>();
         for (int i = 0; i < PARTS; i++) numbered.add("%02d".formatted(i));
         if (found.containsAll(numbered)) return numbered;
-        throw new IOException(directory + " does not hold the names of a filer of SeaweedFS: it has neither databases 00 to 07 nor "
-                + MAIN + ". By default they are in a directory named filerldb2");
+        throw new IOException(directory + " is not a SeaweedFS filer store: it has neither databases 00 to 07 nor " + MAIN + ". By default, the store is in a directory named filerldb2");
     }
 
     private void copy(String part, Disk disk, Runnable progress) throws IOException {
@@ -155,7 +154,7 @@ final class LevelDbRows implements FilerStore {
         try {
             return MessageDigest.getInstance("MD5").digest(path.getBytes(UTF_8));
         } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("every Java has MD5", missing);
+            throw new IllegalStateException("MD5 is not available", missing);
         }
     }
 
@@ -238,12 +237,12 @@ final class LevelDbRows implements FilerStore {
     }
 
     private IOException failure(RocksDBException failed) {
-        return new IOException("the names in " + directory + " cannot be copied: " + failed.getMessage(), failed);
+        return new IOException("cannot copy the metadata in " + directory + ": " + failed.getMessage(), failed);
     }
 
     @Override
     public void write(List<RowChange> changes) {
-        throw new IllegalStateException("names of SeaweedFS are only read");
+        throw new IllegalStateException("the SeaweedFS store is read-only");
     }
 
     @Override

@@ -50,7 +50,7 @@ final class OwnedDatabase implements FilerStore {
         this.database = database;
         this.self = self;
         this.id = HexFormat.of().toHexDigits(self.random().nextLong());
-        this.task = new PeriodicTask("writing the owner's row", Thread.ofVirtual().name("kelp-filer-owner").factory(),
+        this.task = new PeriodicTask("metadata store ownership heartbeat", Thread.ofVirtual().name("kelp-filer-owner").factory(),
                 self.ticker(), BEAT, this::checkUnlessLost);
     }
 
@@ -58,7 +58,7 @@ final class OwnedDatabase implements FilerStore {
     static OwnedDatabase take(FilerStore database, StoreOwner self) throws IOException {
         Optional<byte[]> owner = database.find(DIRECTORY, NAME);
         for (int i = 0; owner.isPresent() && i < SILENT_BEATS; i++) {
-            if (i == 1) LOG.info("waiting {} s to see whether another filer uses {}", SILENT_BEATS - 1, database);
+            if (i == 1) LOG.info("waiting {} s to check whether another filer is using {}", SILENT_BEATS - 1, database);
             pause(self.ticker());
             Optional<byte[]> now = database.find(DIRECTORY, NAME);
             if (now.isPresent() && !Arrays.equals(now.get(), owner.get())) {
@@ -100,14 +100,14 @@ final class OwnedDatabase implements FilerStore {
             if (!isLost) check();
         } catch (IOException away) {
             // Whoever reads or writes is told.
-            LOG.debug("the owner's row cannot be written", away);
+            LOG.debug("failed to write the ownership heartbeat", away);
         }
     }
 
     private void check() throws IOException {
         if (isTaken()) {
             isLost = true;
-            self.lost().accept("another filer took over the names in " + database + "; this one changes nothing any more");
+            self.lost().accept("fenced: another filer now owns the metadata store " + database + "; rejecting writes");
         } else {
             beat();
         }
@@ -129,7 +129,7 @@ final class OwnedDatabase implements FilerStore {
     public synchronized void write(List<RowChange> changes) throws IOException {
         // This process may have stood still for so long that another one has taken its place.
         if (!isLost && self.ticker().since(beatNanos).compareTo(LATE) >= 0) check();
-        if (isLost) throw new IOException("another filer took over the names in " + database + "; stop one of the two");
+        if (isLost) throw new IOException("fenced: another filer now owns the metadata store " + database + "; stop one of the two");
         database.write(changes);
     }
 

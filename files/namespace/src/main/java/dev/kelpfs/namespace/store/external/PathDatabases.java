@@ -161,7 +161,7 @@ final class PathDatabases implements FilerStore {
     @Override
     public void close() throws IOException {
         try (main) {
-            IOException failure = new IOException("not all databases were closed properly");
+            IOException failure = new IOException("failed to close one or more databases");
             for (FilerStore other : others.values()) {
                 try {
                     other.close();
@@ -176,7 +176,7 @@ final class PathDatabases implements FilerStore {
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder(main.toString());
-        others.forEach((location, database) -> text.append(", those below ").append(location).append(" in ").append(database));
+        others.forEach((location, database) -> text.append(", and paths below ").append(location).append(" in ").append(database));
         return text.toString();
     }
 }

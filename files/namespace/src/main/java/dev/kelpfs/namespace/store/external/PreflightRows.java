@@ -48,7 +48,7 @@ record PreflightRows(List<RowChange> rows, List<RowChange> before, EntryReader e
                 }
                 case RowChange.Delete(String directory, String name) ->
                     before.add(before(directory, name, database.find(directory, name), entries, now));
-                case RowChange.Clear _ -> throw new IllegalStateException("only the first database clears, and takes it always: " + row);
+                case RowChange.Clear _ -> throw new IllegalStateException("clear is only used on the main database, which always accepts it: " + row);
             }
         }
         return new PreflightRows(rows, before, entries);

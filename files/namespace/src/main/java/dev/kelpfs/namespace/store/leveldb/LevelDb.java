@@ -74,7 +74,7 @@ public final class LevelDb {
         switch (kind) {
             case RowKey.PUT -> target.put(key, value);
             case RowKey.DELETED -> target.delete(key);
-            default -> throw new IOException("unknown kind of change " + kind);
+            default -> throw new IOException("unknown change kind " + kind);
         }
     }
 }

@@ -57,7 +57,7 @@ final class LogRecords {
                 records.addAll(block.flip());
             }
         } catch (IOException damaged) {
-            throw new IOException(path + " cannot be read: " + damaged.getMessage(), damaged);
+            throw new IOException("cannot read " + path + ": " + damaged.getMessage(), damaged);
         }
     }
 
@@ -71,10 +71,10 @@ final class LogRecords {
             if (kind == 0 && length == 0) return;
             // The end of a file whose writer was killed.
             if (at + HEADER + length > block.limit() && block.limit() < BLOCK) return;
-            if (at + HEADER + length > block.limit()) throw new IOException("a fragment goes over the end of its block");
-            if (block.getInt(at) != CheckedBytes.checksum(block.array(), at + KIND_AT, length + 1)) throw new IOException("wrong checksum");
+            if (at + HEADER + length > block.limit()) throw new IOException("fragment extends past the end of its block");
+            if (block.getInt(at) != CheckedBytes.checksum(block.array(), at + KIND_AT, length + 1)) throw new IOException("checksum mismatch");
             if (kind == WHOLE || kind == FIRST) record.reset();
-            if (record.size() + length > MOST_BYTES) throw new IOException("a record has more than " + MOST_BYTES + " bytes");
+            if (record.size() + length > MOST_BYTES) throw new IOException("record exceeds " + MOST_BYTES + " bytes");
             record.write(block.array(), at + HEADER, length);
             if (kind == WHOLE || kind == LAST) reader.read(CodedInputStream.newInstance(record.toByteArray()));
             at += HEADER + length;

@@ -58,14 +58,14 @@ final class TableFile implements AutoCloseable {
         try (TableFile table = new TableFile(disk.open(path, Disk.Open.READ))) {
             table.readAll(rows);
         } catch (IOException damaged) {
-            throw new IOException(path + " cannot be read: " + damaged.getMessage(), damaged);
+            throw new IOException("cannot read " + path + ": " + damaged.getMessage(), damaged);
         }
     }
 
     private void readAll(Rows rows) throws IOException {
         byte[] footer = bytes(Math.max(0, file.size() - FOOTER), FOOTER);
         if (ByteBuffer.wrap(footer).order(ByteOrder.LITTLE_ENDIAN).getLong(FOOTER - Long.BYTES) != MAGIC) {
-            throw new IOException("it is no table of LevelDB");
+            throw new IOException("not a LevelDB table");
         }
         CodedInputStream places = CodedInputStream.newInstance(footer);
         places.readRawVarint64();
@@ -77,24 +77,24 @@ final class TableFile implements AutoCloseable {
     private byte[] bytes(long from, int length) throws IOException {
         ByteBuffer target = ByteBuffer.allocate(length);
         CheckedBytes.fill(target, file, from);
-        if (target.hasRemaining()) throw new IOException("it ends before byte " + (from + length));
+        if (target.hasRemaining()) throw new IOException("file ends before byte " + (from + length));
         return target.array();
     }
 
     private byte[] block(CodedInputStream place) throws IOException {
         long offset = place.readRawVarint64();
         long size = place.readRawVarint64();
-        if (size < 0 || size > MOST_BYTES) throw new IOException("a block has " + Long.toUnsignedString(size) + " bytes");
+        if (size < 0 || size > MOST_BYTES) throw new IOException("invalid block size: " + Long.toUnsignedString(size) + " bytes");
         byte[] stored = bytes(offset, (int) size + TRAILER);
         int sum = ByteBuffer.wrap(stored).order(ByteOrder.LITTLE_ENDIAN).getInt(stored.length - Integer.BYTES);
         if (sum != CheckedBytes.checksum(stored, 0, stored.length - Integer.BYTES)) {
-            throw new IOException("wrong checksum of the block at byte " + offset);
+            throw new IOException("checksum mismatch in the block at byte " + offset);
         }
         byte[] content = Arrays.copyOf(stored, (int) size);
         return switch (stored[(int) size]) {
             case PLAIN -> content;
             case SNAPPY -> decompress(content);
-            default -> throw new IOException("unknown compression " + stored[(int) size]);
+            default -> throw new IOException("unknown compression type " + stored[(int) size]);
         };
     }
 
@@ -104,7 +104,7 @@ final class TableFile implements AutoCloseable {
             new Snappy().decode(Unpooled.wrappedBuffer(content), plain);
             return Arrays.copyOf(plain.array(), plain.readableBytes());
         } catch (DecompressionException damaged) {
-            throw new IOException("a block cannot be decompressed: " + damaged.getMessage(), damaged);
+            throw new IOException("cannot decompress a block: " + damaged.getMessage(), damaged);
         }
     }
 
@@ -112,14 +112,14 @@ final class TableFile implements AutoCloseable {
         int offsets = block.length < Integer.BYTES ? -1
                 : ByteBuffer.wrap(block).order(ByteOrder.LITTLE_ENDIAN).getInt(block.length - Integer.BYTES);
         long end = block.length - Integer.BYTES * (offsets + 1L);
-        if (offsets < 0 || end < 0) throw new IOException("a block of " + block.length + " bytes has " + offsets + " offsets");
+        if (offsets < 0 || end < 0) throw new IOException("invalid block: " + block.length + " bytes with " + offsets + " restart offsets");
         CodedInputStream in = CodedInputStream.newInstance(block, 0, (int) end);
         byte[] key = {};
         while (!in.isAtEnd()) {
             int common = in.readRawVarint32();
             int more = in.readRawVarint32();
             int length = in.readRawVarint32();
-            if (common < 0 || common > key.length) throw new IOException("a key has " + common + " bytes of one with " + key.length);
+            if (common < 0 || common > key.length) throw new IOException("invalid key: shares " + common + " bytes with a previous key of " + key.length + " bytes");
             byte[] rest = in.readRawBytes(more);
             key = Arrays.copyOf(key, common + more);
             System.arraycopy(rest, 0, key, common, more);

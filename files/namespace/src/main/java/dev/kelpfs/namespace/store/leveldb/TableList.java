@@ -84,7 +84,7 @@ final class TableList {
     }
 
     private static void requireOrder(String order) throws IOException {
-        if (!order.equals(ORDER)) throw new IOException("expected keys in the order " + ORDER + ", but it has " + order);
+        if (!order.equals(ORDER)) throw new IOException("expected comparator " + ORDER + ", got " + order);
     }
 
     /** Those with the oldest rows first. Of the same row, a lower level has the later one; so has a later table of level 0. */

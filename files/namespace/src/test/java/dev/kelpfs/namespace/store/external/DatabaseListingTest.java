@@ -33,7 +33,7 @@ class DatabaseListingTest {
             try (Namespace names = Namespace.open(store, ChangeLog.open(store, clock, new Seed(1).random()), clock,
                     new BucketPaths(EntryPath.parse("/buckets")), () -> PathRules.NONE)) {
                 assertThat(pages(names, 100)).containsExactly(100);
-                assertThat(pages(names, 500)).as("few at first, as they may be large").containsExactly(256, 244);
+                assertThat(pages(names, 500)).as("the first page is small because entries may be large").containsExactly(256, 244);
             }
         }
     }

@@ -95,7 +95,7 @@ abstract class DatabaseStoreContract extends EntryStoreContract {
     void goesOnAfterTheServerWasKilled() throws Exception {
         change();
         server().killAndStart();
-        Await.until("the store answers again", Duration.ofSeconds(60), () -> {
+        Await.until("the store responds again", Duration.ofSeconds(60), () -> {
             put("/a/again", 1);
             return true;
         });
@@ -133,7 +133,7 @@ abstract class DatabaseStoreContract extends EntryStoreContract {
         } finally {
             server().killAndStart();
         }
-        Await.until("the store answers again", Duration.ofSeconds(60), () -> store.find(path("/a/f")).isPresent());
+        Await.until("the store responds again", Duration.ofSeconds(60), () -> store.find(path("/a/f")).isPresent());
         // A change that failed is there as a whole or not at all; the next one works.
         put("/a/h", 1);
         assertThat(names("/a", NameRange.startingWith("h"))).containsExactly("h");
@@ -152,7 +152,7 @@ abstract class DatabaseStoreContract extends EntryStoreContract {
         } finally {
             server().pause(false);
         }
-        Await.until("the store takes changes again", Duration.ofSeconds(60), () -> {
+        Await.until("the store accepts writes again", Duration.ofSeconds(60), () -> {
             put("/a/h", 1);
             return true;
         });
@@ -169,7 +169,7 @@ abstract class DatabaseStoreContract extends EntryStoreContract {
             assertThat(names("/t", NameRange.ALL)).containsExactly("second", "stays");
             return;
         }
-        Await.until("the database removes it", Duration.ofSeconds(60), () -> store.find(path("/t/second")).isEmpty());
+        Await.until("the database removes the expired entry", Duration.ofSeconds(60), () -> store.find(path("/t/second")).isEmpty());
         assertThat(names("/t", NameRange.ALL)).containsExactly("stays");
     }
 }

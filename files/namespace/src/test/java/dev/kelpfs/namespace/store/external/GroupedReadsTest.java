@@ -40,7 +40,7 @@ class GroupedReadsTest {
             String key = "key" + i;
             threads.add(Thread.ofPlatform().start(() -> found.add(read(reads, key))));
             Thread started = threads.getLast();
-            Await.until("it waits", Await.LONGEST, () -> started.getState() == Thread.State.WAITING);
+            Await.until("the reader is waiting", Await.LONGEST, () -> started.getState() == Thread.State.WAITING);
         }
         answers.release(threads.size());
         for (Thread thread : threads) thread.join();
@@ -60,10 +60,10 @@ class GroupedReadsTest {
     @Test
     void tellsAllOfAFailureAndGoesOn() throws Exception {
         GroupedReads<String> reads = new GroupedReads<>(1, 4, keys -> {
-            if (keys.contains("away")) throw new IOException("the database is away");
+            if (keys.contains("failing")) throw new IOException("database unavailable");
             return values(keys);
         });
-        assertThatThrownBy(() -> reads.read("away")).isInstanceOf(IOException.class).hasMessage("the database is away");
+        assertThatThrownBy(() -> reads.read("failing")).isInstanceOf(IOException.class).hasMessage("database unavailable");
         assertThat(reads.read("")).isEmpty();
         assertThat(reads.read("here")).hasValueSatisfying(value -> assertThat(value).asString().isEqualTo("here"));
     }

@@ -25,12 +25,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class MemoryRows {
     private final Map<String, TreeMap<String, byte[]>> directories = new HashMap<>();
     private final Map<ByteBuffer, byte[]> values = new HashMap<>();
-    private final int mostTogether;
+    private final int maxAtomicChanges;
     private int maxValueBytes = Integer.MAX_VALUE;
 
     /** @param mostTogether how many changes it makes as a whole */
-    public MemoryRows(int mostTogether) {
-        this.mostTogether = mostTogether;
+    public MemoryRows(int maxAtomicChanges) {
+        this.maxAtomicChanges = maxAtomicChanges;
     }
 
     /** Refuses larger values from now on. */
@@ -126,7 +126,7 @@ public final class MemoryRows {
         @Override
         public void write(List<RowChange> changes) throws IOException {
             synchronized (MemoryRows.this) {
-                if (changes.size() <= mostTogether) {
+                if (changes.size() <= maxAtomicChanges) {
                     countWrite();
                     for (RowChange change : changes) write(change);
                     return;
@@ -140,14 +140,14 @@ public final class MemoryRows {
 
         private void countWrite() throws IOException {
             if (writes < lastWrite) writes++;
-            if (writes >= lastWrite) throw new IOException("the database is away since write " + lastWrite);
+            if (writes >= lastWrite) throw new IOException("database unavailable since write " + lastWrite);
         }
 
         private void write(RowChange change) throws IOException {
             switch (change) {
                 case RowChange.Put put -> {
                     if (put.value().length > maxValueBytes) {
-                        throw new IOException(put.value().length + " bytes are too many for a row, at most " + maxValueBytes);
+                        throw new IOException("row too large: " + put.value().length + " bytes, the limit is " + maxValueBytes);
                     }
                     if (put.directory().equals(yieldingDirectory)) letOthersWrite();
                     names(put.directory()).put(put.name(), put.value());
@@ -172,7 +172,7 @@ public final class MemoryRows {
 
         @Override
         public int mostTogether() {
-            return mostTogether;
+            return maxAtomicChanges;
         }
 
         @Override

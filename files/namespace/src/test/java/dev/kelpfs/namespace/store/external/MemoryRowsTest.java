@@ -45,9 +45,9 @@ class MemoryRowsTest extends EntryStoreContract {
         List<StoreChange> changes = List.of(
                 new StoreChange.Put(path("/a/g"), entry("g", 1)), new StoreChange.Put(path("/a/h"), entry("h", 1)),
                 new StoreChange.Delete(path("/a/f")), new StoreChange.Append(Journal.EVENTS, 5, ByteString.copyFromUtf8("e")));
-        assertThatThrownBy(() -> store.apply(changes)).isInstanceOf(IOException.class).hasMessageContaining("away");
-        assertThat(names("/a", NameRange.ALL)).as("all of the change is seen").containsExactly("g", "h");
-        assertThat(events()).as("its events are not complete").isEmpty();
+        assertThatThrownBy(() -> store.apply(changes)).isInstanceOf(IOException.class).hasMessageContaining("unavailable");
+        assertThat(names("/a", NameRange.ALL)).as("the whole change is visible").containsExactly("g", "h");
+        assertThat(events()).as("its events are not visible yet").isEmpty();
 
         connection.mend();
         put("/a/i", 1);
@@ -71,9 +71,9 @@ class MemoryRowsTest extends EntryStoreContract {
         List<StoreChange> changes = List.of(
                 new StoreChange.Put(path("/a/g"), fitting), new StoreChange.Put(path("/a/f"), large), new StoreChange.Delete(path("/a/h")),
                 new StoreChange.Append(Journal.EVENTS, 5, ByteString.copyFromUtf8("e")));
-        assertThatThrownBy(() -> store.apply(changes)).isInstanceOf(IOException.class).hasMessageContaining("too many for a row");
+        assertThatThrownBy(() -> store.apply(changes)).isInstanceOf(IOException.class).hasMessageContaining("row too large");
         assertThat(store.find(path("/a/f"))).contains(entry("f", 1));
-        assertThat(store.find(path("/a/g"))).as("a part that the database took").contains(entry("g", 1));
+        assertThat(store.find(path("/a/g"))).as("a row that the database accepted is rolled back").contains(entry("g", 1));
 
         store.apply(List.of(
                 new StoreChange.Put(path("/a/g"), fitting), new StoreChange.Append(Journal.EVENTS, 6, ByteString.copyFromUtf8("e"))));
@@ -92,7 +92,7 @@ class MemoryRowsTest extends EntryStoreContract {
         StoreChange first = new StoreChange.Append(Journal.EVENTS, 5, ByteString.copyFromUtf8("e"));
         StoreChange next = new StoreChange.Append(Journal.EVENTS, 6, ByteString.copyFromUtf8("e"));
         assertThatThrownBy(() -> store.apply(List.of(first, next, new StoreChange.Put(path("/a/f"), large))))
-                .isInstanceOf(IOException.class).hasMessageContaining("too many for a row");
+                .isInstanceOf(IOException.class).hasMessageContaining("row too large");
         store.apply(List.of(first));
         connection.write(List.of(row("kelp.events/0000000000000000", "0000000000000006")));
         assertThat(events()).containsExactly(5L);
@@ -115,12 +115,12 @@ class MemoryRowsTest extends EntryStoreContract {
                 before.apply(List.of(new StoreChange.Put(path("/a/f"), large), new StoreChange.Delete(path("/a/g"))));
                 isMade = true;
             } catch (IOException died) {
-                assertThat(died).hasMessageContaining("away");
+                assertThat(died).hasMessageContaining("unavailable");
             }
             EntryStore after = place.open();
             boolean isThere = after.find(path("/a/f")).equals(Optional.of(large));
             assertThat(after.find(path("/a/f"))).contains(isThere ? large : old);
-            assertThat(after.find(path("/a/g")).isEmpty()).as("the rest, after %d writes", writes).isEqualTo(isThere);
+            assertThat(after.find(path("/a/g")).isEmpty()).as("the rest of the change, after %d writes", writes).isEqualTo(isThere);
             assertThat(isThere || !isMade).isTrue();
         }
     }
@@ -219,7 +219,7 @@ class MemoryRowsTest extends EntryStoreContract {
         }
         store.apply(List.of(new StoreChange.Remove(Journal.EVENTS, 1, 3 * minute)));
         assertThat(events()).first().isEqualTo(3 * minute - 1 + minute / 2);
-        assertThat(connection.list("kelp.events", "", false, 100)).as("minutes that are left").hasSize(2);
+        assertThat(connection.list("kelp.events", "", false, 100)).as("remaining minutes").hasSize(2);
         assertThat(store.lastNumber(Journal.EVENTS)).isEqualTo(5 * minute - 1);
     }
 

@@ -44,7 +44,7 @@ class PathDatabasesTest extends EntryStoreContract {
     @Test
     void aDatabaseThatIsAwayFailsOnlyTheChangesBelowItsDirectory() throws IOException {
         connection.breakAfter(0);
-        assertThatThrownBy(() -> put("/a/f", 1)).isInstanceOf(IOException.class).hasMessageContaining("away");
+        assertThatThrownBy(() -> put("/a/f", 1)).isInstanceOf(IOException.class).hasMessageContaining("unavailable");
         put("/b", 7);
         assertThat(store.find(path("/b"))).isPresent();
     }
@@ -54,7 +54,7 @@ class PathDatabasesTest extends EntryStoreContract {
     void aDatabaseThatGoesAwayInTheMiddleHoldsUpNobodyElse() throws IOException {
         for (String directory : List.of("/a", "/d", "/a/d")) put(directory, 7);
         for (String file : List.of("/a/d/f", "/a/d/g")) put(file, 1);
-        assertThat(connection.list("/", "", false, 10)).extracting(Row::name).as("paths begin at the directory").containsExactly("d");
+        assertThat(connection.list("/", "", false, 10)).extracting(Row::name).as("paths are relative to the directory").containsExactly("d");
         int rows = 0;
         for (; !isMovedBefore(rows); rows++) {
             put("/b" + rows, 7);
@@ -78,7 +78,7 @@ class PathDatabasesTest extends EntryStoreContract {
             store.apply(List.of(new StoreChange.Move(path("/a/d"), path("/d/e"))));
             return true;
         } catch (IOException away) {
-            assertThat(away).hasMessageContaining("away");
+            assertThat(away).hasMessageContaining("unavailable");
             return false;
         }
     }
@@ -92,10 +92,10 @@ class PathDatabasesTest extends EntryStoreContract {
     void whatADatabaseRefusesFailsAlone() throws IOException {
         put("/a/f", 1);
         other.limitValues(2);
-        assertThatThrownBy(() -> put("/a/f", 2)).isInstanceOf(IOException.class).hasMessageContaining("too many for a row");
+        assertThatThrownBy(() -> put("/a/f", 2)).isInstanceOf(IOException.class).hasMessageContaining("row too large");
         assertThat(store.find(path("/a/f"))).contains(entry("f", 1));
         put("/b", 7);
         store.apply(List.of(new StoreChange.Delete(path("/a/f"))));
-        assertThat(store.find(path("/a/f"))).as("a database that is full can be emptied").isEmpty();
+        assertThat(store.find(path("/a/f"))).as("deletes succeed on a full database").isEmpty();
     }
 }

@@ -50,7 +50,7 @@ class RedisClusterTest extends FilerStoreContract {
     private static void awaitCluster() throws InterruptedException {
         for (RedisServer server : SERVERS) {
             try (Jedis redis = new Jedis(HostAndPort.from(server.address()))) {
-                Await.until("the cluster is complete", Duration.ofSeconds(60), () ->
+                Await.until("the cluster has formed", Duration.ofSeconds(60), () ->
                         redis.clusterInfo().contains("cluster_state:ok") && redis.clusterInfo().contains("cluster_known_nodes:3"));
             }
         }
@@ -66,7 +66,7 @@ class RedisClusterTest extends FilerStoreContract {
     @Override
     protected FilerStore open() throws IOException {
         FilerStore store = Databases.choice("redis_cluster2", Map.of("addresses", SERVERS.get(1).address(), "keyPrefix", prefix)).open();
-        assertThat(store.mostTogether()).as("keys of one change are on several servers").isEqualTo(1);
+        assertThat(store.mostTogether()).as("the keys of one change span several servers").isEqualTo(1);
         return store;
     }
 

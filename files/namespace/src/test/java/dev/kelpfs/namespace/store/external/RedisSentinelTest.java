@@ -39,14 +39,14 @@ class RedisSentinelTest {
                             "redis2_sentinel", Map.of("addresses", sentinel.address(), "masterName", "names")).open()) {
                 store.write(List.of(put("before")));
                 try (Jedis redis = new Jedis(HostAndPort.from(second.address()))) {
-                    Await.until("the replica has it", Duration.ofSeconds(60), () -> redis.exists("/a/before"));
+                    Await.until("the write is replicated", Duration.ofSeconds(60), () -> redis.exists("/a/before"));
                 }
                 try (Jedis redis = new Jedis(HostAndPort.from(sentinel.address()))) {
-                    Await.until("the sentinel knows the replica", Duration.ofSeconds(60), () ->
+                    Await.until("the sentinel has discovered the replica", Duration.ofSeconds(60), () ->
                             redis.sentinelReplicas("names").size() == 1);
                 }
                 first.kill();
-                Await.until("the store takes changes again", Duration.ofSeconds(60), () -> {
+                Await.until("the store accepts writes again", Duration.ofSeconds(60), () -> {
                     store.write(List.of(put("after")));
                     return true;
                 });

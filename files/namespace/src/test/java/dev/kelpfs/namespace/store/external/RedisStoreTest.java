@@ -91,13 +91,13 @@ class RedisStoreTest extends DatabaseStoreContract {
             assertThat(redis.exists("large" + prefix + "/a/users\0")).isFalse();
             assertThat(redis.zrange("large" + prefix + "/a/users/u1\0", 0, -1)).containsExactly("f");
             assertThatThrownBy(() -> large.list(path("/a/users"), NameRange.ALL, entry -> true))
-                    .as("an empty list would be wrong").isInstanceOf(IOException.class).hasMessageContaining("superLargeDirectories");
-            assertThatThrownBy(() -> large.requireLists(path("/a"))).as("a part of it would be deleted, and the rest left")
+                    .as("an empty listing would be wrong").isInstanceOf(IOException.class).hasMessageContaining("superLargeDirectories");
+            assertThatThrownBy(() -> large.requireLists(path("/a"))).as("a recursive delete would be only partial")
                     .isInstanceOf(IOException.class).hasMessageContaining("superLargeDirectories");
             large.requireLists(path("/a/users/u1"));
             assertThatThrownBy(() -> large.apply(List.of(new StoreChange.Move(path("/a/users"), path("/a/people")))))
                     .isInstanceOf(IOException.class).hasMessageContaining("superLargeDirectories");
-            assertThatThrownBy(() -> large.requireLists(path("/a"))).as("it would be deleted in part")
+            assertThatThrownBy(() -> large.requireLists(path("/a"))).as("a recursive delete would be only partial")
                     .isInstanceOf(IOException.class).hasMessageContaining("superLargeDirectories");
             // So many that their contents would be moved in the background.
             List<StoreChange> many = new ArrayList<>(List.of(new StoreChange.Put(path("/a"), entry("a", 7))));

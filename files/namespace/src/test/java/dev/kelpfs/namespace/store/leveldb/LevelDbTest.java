@@ -62,7 +62,7 @@ class LevelDbTest {
         bytes[100] ^= 1;
         Files.write(table, bytes);
         assertThatThrownBy(this::read).isInstanceOf(IOException.class)
-                .hasMessageContaining("000029.ldb").hasMessageContaining("wrong checksum");
+                .hasMessageContaining("000029.ldb").hasMessageContaining("checksum mismatch");
         Files.delete(table);
         assertThatThrownBy(this::read).isInstanceOf(IOException.class).hasMessageContaining("000029");
     }
